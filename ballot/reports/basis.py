@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 import msgspec
 from msgspec.structs import replace
 
-from ..voting.counting.outcome import QuestionOutcome, outcome_of
+from ..voting.counting.outcome import QuestionOutcome, Tie, outcome_of
 from ..voting.counting.result_types import Result
 from ..voting.counting.traits import traits_of
 from ..voting.definitions.question import Question
@@ -33,6 +33,11 @@ class DecidingCount(msgspec.Struct, frozen=True):
     @property
     def winners(self) -> list[str]:
         return [self.question.candidates[winner] for winner in self.outcome.winners]
+
+    @property
+    def decisive_lots(self) -> list[Tie]:
+        """Returns the ties in which a lot parted a winner from a loser."""
+        return [tie for tie in self.outcome.ties if tie.decisive and tie.broken_by == "lot"]
 
 
 class Basis(msgspec.Struct, frozen=True):

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from fractions import Fraction
 from functools import cached_property
+from itertools import groupby
 
 from msgspec.structs import replace
 
@@ -120,6 +121,18 @@ class CountReport:
             if isinstance(limit.at_most, int) and limit.at_most < len(limit.candidates):
                 yield self.words("rule.at_most", number=limit.at_most, **values)
 
+    def ballots(self) -> str:
+        """Says how many ballots were valid, blank or spoilt, unless the table has each ballot in one row."""
+        if self._traits.marking == "one" or self._traits.transfers:
+            return ""
+        words = self.words
+        valid = self._votes(self.result["ballots"] - self.result["blank"])
+        figures = {words(for_unit("minutes.valid", self.is_weighted)): valid}
+        figures |= {label: votes for label, [votes] in self._uncounted(1) if votes}
+        if len(figures) > 1:
+            figures[words("minutes.total")] = sum(figures.values(), Decimal(0))
+        return " ".join(words("minutes.figure", label=label, number=votes) for label, votes in figures.items())
+
     def tables(self) -> Iterator[TableBlock]:
         words, result = self.words, self.result
         if self._traits.marking == "one":
@@ -129,10 +142,6 @@ class CountReport:
         else:
             tables = self._grades() if "grades" in result else self._pairs() if "pairwise" in result else self._sums()
             yield from map(self._marked, tables)
-            valid: Row = words("minutes.valid"), [self._votes(result["ballots"] - result["blank"])]
-            label = words("charts.shares" if self.is_weighted else "minutes.ballots")
-            uncounted = self._uncounted(1)
-            yield from self._split([label], [valid, *uncounted], with_total=bool(uncounted), first="")
         if (written := result.get("write_ins")) and written["listed"]:
             rows: list[Row] = [(plain(name["name"]), [self._votes(name["votes"])]) for name in written["listed"]]
             rows += [(words("charts.other"), [self._votes(written["more"])])] if written["more"] else []
@@ -143,21 +152,33 @@ class CountReport:
         if self._traits.is_motion:
             return replace(table, marks=[RowMark(0, "", True)] if self.outcome.verdict == "carried" else [])
         fates = {**self.leavers, **self.holders}
-        names = [str(row[0]) for row in table.rows]
+        rows = self._holders_first(table.rows) if self._traits.ticks else table.rows
+        names = [str(row[0]) for row in rows]
         marks = [RowMark(row, fates[name], name in self.holders) for row, name in enumerate(names) if name in fates]
-        return replace(table, marks=marks)
+        return replace(table, rows=rows, marks=marks)
+
+    def _holders_first(self, rows: list[list[Cell]]) -> list[list[Cell]]:
+        """Puts the winners of a tie above its losers."""
+        ties = groupby(rows, key=lambda row: row[1:])
+        return [row for _, tie in ties for row in sorted(tie, key=lambda row: row[0] not in self.holders)]
 
     def _single_marks(self) -> TableBlock:
         """Each ballot is in one row."""
         words, deciding = self.words, self.outcome.deciding
         rows: list[Row] = [(self._names[line.option], [Decimal(str(line.votes))]) for line in deciding.standing]
         rows += self._for_nobody_standing(1)
-        first = words("minutes.answer" if self._traits.is_motion else "minutes.candidate")
+        first = words("minutes.answer") if self._traits.is_motion else None
         rows += self._uncounted(1)
         if (absent := self.result.get("whole", 0) - self.result["ballots"]) > 0:  # The shares are of them too.
             invalid = 0 if self.is_weighted or self.question.groups else self.invalid
             rows.append((words("minutes.not_voted"), [self._votes(absent - invalid)]))
         [table] = self._split([words(self._unit)], rows, with_total=True, first=first)
+        return self._with_shares(table)
+
+    def _with_shares(self, table: TableBlock) -> TableBlock:
+        """Adds a column of percentages to a table that begins with the options in their final order."""
+        words = self.words
+        deciding = self.outcome.deciding
         shares = [
             "" if line.percent is None else words.percent(line.votes, deciding.whole, needed_shares(self.question))
             for line in deciding.standing
@@ -190,7 +211,8 @@ class CountReport:
         level = [entry["inactive"].get("no_preference") for entry in self.result["rounds"]]
         undecided = [None if votes is None else self._votes(votes) for votes in level]
         rows = [*self._by_round(), *([(words("charts.level"), undecided)] if any(undecided) else [])]
-        return self._split(labels, rows, with_total=True)
+        tables = self._split(labels, rows, with_total=True)
+        return map(self._with_shares, tables) if self._traits.ticks else tables
 
     def _grades(self) -> Iterator[TableBlock]:
         rows: list[Row] = [(self._names[at], list(map(self._votes, self.result["grades"][at]))) for at in self._order]
@@ -237,7 +259,7 @@ class CountReport:
         caption: str = "",
     ) -> Iterator[TableBlock]:
         words = self.words
-        heading = TableColumn(words("minutes.candidate") if first is None else first)
+        heading = TableColumn(words(for_subject("minutes.candidate", self.question)) if first is None else first)
         for start in range(0, len(labels), COLUMNS_PER_TABLE):
             shown = slice(start, start + COLUMNS_PER_TABLE)
             part = [(name, votes[shown]) for name, votes in rows if len(labels) == 1 or set(votes[shown]) != {None}]

@@ -33,11 +33,13 @@ class TextBlock(msgspec.Struct, frozen=True, tag="text"):
     """A paragraph, which may have line breaks. A `quote` is wording that was voted on.
 
     A quote, and a note that is `verbatim`, run in their own direction. All else runs in that of the minutes.
+    A text that `is_repeat` also stands in the list of decisions, so a renderer of the whole document leaves it out.
     """
 
     text: str
     style: TextStyle = "plain"
     verbatim: bool = False
+    is_repeat: bool = False
 
 
 class FactsBlock(msgspec.Struct, frozen=True, tag="facts"):

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from ...reports.basis import DecidingCount, as_recounted
 from ...reports.catalogue import Catalogue
 from ...reports.count import CountReport
-from ...reports.decisions import fills_vacancy
+from ...reports.decisions import departed, fills_vacancy
 from ...reports.document import Block, HeadingBlock, paragraph
 from ...reports.statements.count import count_statements, counts_shares
 from ...reports.statements.minutes import before_departure
@@ -62,17 +62,31 @@ def seating_report(words: Catalogue, vote: VoteRecord, number: int, count: Decid
         for candidate in decision.passed_over
         if candidate.name in count.winners
     }
-    return dataclasses.replace(
-        report, holders={seat.name: words(_mark_of(seat, count)) for seat in seats}, leavers=leavers
-    )
+    favoured = _favoured_by_rulings(vote, number)
+    holders = {seat.name: words(_mark_of(seat, count, favoured)) for seat in seats}
+    return dataclasses.replace(report, holders=holders, leavers=leavers)
 
 
-def _mark_of(seat: Seat, count: DecidingCount) -> str:
+def _favoured_by_rulings(vote: VoteRecord, number: int) -> set[str]:
+    """Returns those who won a tie of this round by a ruling, unless it only put winners in order."""
+    decision = vote.results.decision_of(number)
+    winners = {*(seat.name for seat in decision.seats if not seat.replaces), *departed(decision)}
+    return {
+        name
+        for ruling in vote.results.rulings
+        if (ruling.kind, ruling.election, ruling.question) == ("tie", vote.id, number)
+        and not (ruling.taken_back or winners.issuperset(ruling.candidates))
+        for name in ruling.chosen
+    }
+
+
+def _mark_of(seat: Seat, count: DecidingCount, favoured: set[str]) -> str:
     """Returns the key of the message that says how this seat was won."""
     if seat.replaces:
         return "minutes.mark.successor"
-    lots = (tie for tie in count.outcome.ties if tie.decisive and tie.broken_by == "lot")
-    lucky = {count.question.candidates[option] for tie in lots for option in tie.options}
+    if seat.name in favoured:
+        return for_subject("minutes.mark.ruling", count.question)
+    lucky = {count.question.candidates[option] for tie in count.decisive_lots for option in tie.options}
     return for_subject("minutes.mark.lot" if seat.name in lucky else "minutes.mark.elected", count.question)
 
 
@@ -103,5 +117,5 @@ def _count(words: Catalogue, vote: VoteRecord, number: int, recount: FurtherCoun
     count = own_count(vote, number, recount)
     report = count_report(words, vote, count)
     remarks = only(count_statements(vote.results, number, count), "count", "method")
-    yield from paragraph(report.method(), worded(words, *remarks), style="detail")
+    yield from paragraph(report.method(), report.ballots(), worded(words, *remarks), style="detail")
     yield from report.tables()

@@ -6,6 +6,7 @@ from datetime import datetime
 from babel.dates import format_date, get_timezone_name
 from msgspec.structs import replace
 
+from ...reports.basis import DecidingCount
 from ...reports.catalogue import Catalogue, fraction
 from ...reports.document import Block, TextBlock, paragraph
 from ...reports.record import RulingView
@@ -13,8 +14,8 @@ from ...reports.statements import statements_of
 from ...reports.statements.count import count_statements, paper_statements
 from ...reports.statements.decision import ruling_statement
 from ...reports.statements.doubts import unconfirmed_statement
-from ...reports.statements.minutes import interim_statement, table_statements
-from ...reports.statements.model import only
+from ...reports.statements.minutes import interim_statement, is_explanation, table_statements
+from ...reports.statements.model import ResultStatement, only
 from ...reports.statements.rounds import as_withdrawal
 from ...reports.wording import lines_of, worded
 from ...voting.anonymity import Exposure
@@ -52,10 +53,11 @@ class VoteWriter:
 
     def clock(self, time: datetime | None) -> str:
         """On the day that the meeting began, the time alone."""
-        began = self.record.meeting and self.record.meeting.view.began_at
-        if time and began and time.astimezone(self._zone).date() == began.astimezone(self._zone).date():
-            return f"{time.astimezone(self._zone):%H:%M}"
-        return self.dated(time)
+        return f"{time.astimezone(self._zone):%H:%M}" if time and self._is_on_first_day(time) else self.dated(time)
+
+    def _is_on_first_day(self, time: datetime) -> bool:
+        began = self.record.meeting.view.began_at if self.record.meeting else None
+        return began is not None and time.astimezone(self._zone).date() == began.astimezone(self._zone).date()
 
     def share(self, part: float, whole: float, needed: float | None = None) -> str:
         limits = [fraction(needed, whole)] if needed else []
@@ -133,8 +135,12 @@ class VoteWriter:
         return self.words(key, name=next(iter(vote.tellers), ""))
 
     def period(self, vote: VoteRecord) -> str:
-        times = {"from": self.clock(vote.results.began), "to": self.clock(vote.results.ended)}
-        return self.words("minutes.held" if vote.results.ended else "minutes.held.unclosed", **times)
+        """Says when voting was open. Dates take other prepositions than times of day."""
+        times = {"from": vote.results.began, "to": vote.results.ended}
+        key = "minutes.held" if vote.results.ended else "minutes.held.unclosed"
+        if all(self._is_on_first_day(time) for time in times.values() if time):
+            return self.words(key, **{name: self.clock(time) for name, time in times.items()})
+        return self.words(f"{key}.dated", **{name: self.dated(time) for name, time in times.items()})
 
     def _presence(self, vote: VoteRecord) -> Iterator[str]:
         words, presence = self.words, vote.presence
@@ -164,11 +170,23 @@ class VoteWriter:
                 yield self.words("decision.notice", text=notice.text)
 
     def verdict(self, vote: VoteRecord, number: int) -> list[str]:
-        """The decision on a question, how it came about, and what happens next."""
+        """Words the decision on a question and what happens next, for the list of decisions."""
         statements = only(statements_of(vote.results, number), "decision", "next")
         if not statements:
             return [self.words("minutes.vote.cancelled" if vote.results.status == "cancelled" else "minutes.uncounted")]
+        if self._is_told_once(vote, number):
+            statements = [statement for statement in statements if not is_explanation(statement)]
         return lines_of(self.words, statements)
+
+    def _is_told_once(self, vote: VoteRecord, number: int) -> bool:
+        """Tells whether the list of decisions alone has the verdict, and the count alone explains it.
+
+        A meeting's business and a series of rounds are told in order, so they have to end in their verdicts.
+        """
+        results = vote.results
+        if self.record.meeting or results.annulled or results.tally is None:
+            return False
+        return len(results.decision_of(number).rounds) == 1
 
     def warnings(self, vote: VoteRecord, number: int) -> Iterator[str]:
         """The caveats that could change the decision. All others are in the annex."""
@@ -183,33 +201,46 @@ class VoteWriter:
         """A round that another followed states only its own count. The decision stands with the last one."""
         words = self.words
         results = vote.results
-        verdict, *reasons = self.verdict(vote, number)
         if results.tally is None:
-            yield from paragraph(verdict, *reasons, style="decision")
+            yield from paragraph(*self.verdict(vote, number), style="decision")
             return
-        decision = results.decision_of(number)
         count = own_count(vote, number, seating_recount(vote, number))
         for change in only(statements_of(results, number), "change"):
             if change.values["number"] == count.round:
                 yield TextBlock(worded(words, change))
-        if results.annulled or count.round == len(decision.rounds):
-            names_lot = any(tie.decisive and tie.broken_by == "lot" for tie in count.outcome.ties)
-            yield TextBlock(verdict, "decision")
-            yield from paragraph(*(reason for reason in reasons if not names_lot or reason != words("decision.by_lot")))
-        else:
-            yield TextBlock(worded(words, interim_statement(count, decision)))
         statements = []
         if not results.annulled:
             earlier = vote.before_departures[number] if vote.before_departures else None
             statements = [*table_statements(results, number, count, earlier), *count_statements(results, number, count)]
-        yield from paragraph(worded(words, *only(statements, "reason")))
-        yield from paragraph(*self.warnings(vote, number))
         report = seating_report(words, vote, number, count)
-        yield from paragraph(
-            report.method(), *report.limits(), worded(words, *only(statements, "method")), style="detail"
-        )
-        yield from report.tables()
-        yield from self.rulings(vote, number)
+        method = [report.method(), *report.limits(), report.ballots()]
+        details = worded(words, *only(statements, "method"))
+        reasons = worded(words, *only(statements, "reason"))
+        warnings = paragraph(*self.warnings(vote, number))
+        rulings = self.rulings(vote, number)
+        if self._is_told_once(vote, number):
+            explanations = filter(is_explanation, self._reasons(vote, number, count))
+            yield TextBlock(self.verdict(vote, number)[0], "decision", is_repeat=True)
+            yield from paragraph(*method, reasons, worded(words, *explanations), details)
+            yield from (*warnings, *rulings, *report.tables())
+        else:
+            yield from self._outcome_of_round(vote, number, count)
+            yield from (*paragraph(reasons), *warnings, *paragraph(*method, details, style="detail"))
+            yield from (*report.tables(), *rulings)
+
+    def _outcome_of_round(self, vote: VoteRecord, number: int, count: DecidingCount) -> Iterator[Block]:
+        decision = vote.results.decision_of(number)
+        if vote.results.annulled or count.round == len(decision.rounds):
+            yield TextBlock(self.verdict(vote, number)[0], "decision")
+            yield from paragraph(worded(self.words, *self._reasons(vote, number, count)))
+        else:
+            yield TextBlock(worded(self.words, interim_statement(count, decision)))
+
+    def _reasons(self, vote: VoteRecord, number: int, count: DecidingCount) -> list[ResultStatement]:
+        """Returns what follows the verdict, without a mere mention of a lot or ruling that is told in full."""
+        _, *reasons = only(statements_of(vote.results, number), "decision", "next")
+        is_told = {"decision.by_lot": bool(count.decisive_lots), "decision.by_ruling": any(self.rulings(vote, number))}
+        return [reason for reason in reasons if not is_told.get(reason.key)]
 
     def rulings(self, vote: VoteRecord, number: int) -> Iterator[Block]:
         words = self.words

@@ -29,8 +29,17 @@ def new_in_minutes(releases, reason, *sentences):
     return Correction(releases, reason, "/elections/{}/minutes", {r"minutes\.wording": any_text(*sentences)})
 
 
-def loses_only_totals(difference):
-    return all(row[:1] == ("Total",) for row in difference.earlier) and not any(difference.today)
+def keeps_every_figure(difference):
+    """Tells whether each lost row has only gained a share, or has become a sentence about the ballots."""
+    rows = {row[:2] for row in difference.today}
+    text = str(difference.answer)
+
+    def is_kept(label, figure):
+        wording = "[Vv]alid ballots" if label == "Valid" else re.escape(label)
+        wording += "|[Vv]alid ballots" if label == "Total" else ""
+        return (label, figure) in rows or re.search(rf"({wording}): {re.escape(figure)}\.(?!\d)", text)
+
+    return all(len(row) == 2 and is_kept(*row) for row in difference.earlier)
 
 
 def loses_only_paper_remarks(difference):
@@ -253,7 +262,7 @@ CORRECTIONS = [
     new_in_minutes(
         "0.4.0 0.5.0 0.6.0",
         "The minutes begin with a paragraph, mark the elected, say why somebody has a seat, and include the papers.",
-        rf"(The first round \N{{EN DASH}} )?Voting (opened at {MOMENT}|was open from {MOMENT} to {MOMENT})",
+        rf"(The first round \N{{EN DASH}} )?Voting (opened on {MOMENT}|was open from {MOMENT} to {MOMENT})",
         r"(The turnout was|Ballots cast:) \d of \d \([\d.]+%\)",
         *("The count", "(One seat|2 seats), won by the most votes", "Each voter had up to 2 votes"),
         *("Elected", "Declined", "Passed over", "Took a vacant seat"),
@@ -261,11 +270,17 @@ CORRECTIONS = [
         *("On paper", "They were counted, and are enough to decide the outcome"),
         r"The figures include the paper ballots, which were entered by organiser@example\.org",
     ),
+    new_in_minutes(
+        "0.4.0 0.5.0 0.6.0",
+        "The minutes have plainer headings, mark the winner of a ruling, and give one table with shares for ticks.",
+        *("How to check the count", "Candidate", "Option", "Elected by ruling"),
+        *(r"(Valid ballots|Shares on valid ballots|Blank|Spoilt|Total): \d+", r"(Share of|Of) \d+", r"[\d.]+%"),
+    ),
     Correction(
         "0.4.0 0.5.0 0.6.0",
-        "The minutes repeated the number of valid ballots as a total.",
-        "^(every method|rulings), .*/minutes",
-        {r"minutes\.counts": loses_only_totals},
+        "The minutes had a second table for the valid ballots, and no shares for several ticks.",
+        "/elections/{}/minutes",
+        {r"minutes\.counts": keeps_every_figure},
     ),
     Correction(
         "0.6.0",

@@ -34,17 +34,34 @@ def figure(text):
 @pytest.mark.parametrize("method", ELECTING)
 @settings(max_examples=8, deadline=None)
 @given(data=st.data())
-def test_every_total_is_the_sum_of_its_column_and_every_ballot_is_in_a_table(method, data):
+def test_every_total_is_the_sum_of_its_column_and_every_ballot_is_accounted_for(method, data):
     question, ballots = data.draw(elections(method))
-    tables = [table for table in report(question, ballots).tables() if table.total or table.rows[0][0] == "Valid"]
+    counted = report(question, ballots)
+    tables = [table for table in counted.tables() if table.total]
     for table in tables:
         for at, total in enumerate(table.total[1:], 1):
             assert not total or sum(figure(row[at]) for row in table.rows) == figure(total)
-    [totals] = [tables[-1].total] if tables[-1].total else tables[-1].rows  # A single row needs no total.
-    assert {figure(total) for total in totals[1:] if total} == {sum(weight for _, weight in ballots)}
+    totals = [counted.ballots().split()[-1].rstrip(".")] if counted.ballots() else tables[-1].total[1:]
+    assert {figure(total) for total in totals if total} == {sum(weight for _, weight in ballots)}
     for language in ("de", "fr"):
         translated = report(question, ballots, language)
-        assert "{" not in translated.method() + str(list(translated.tables()))
+        assert "{" not in translated.method() + translated.ballots() + str(list(translated.tables()))
+
+
+def test_several_ticks_make_one_table_with_shares_of_the_valid_ballots():
+    counted = report(
+        Question("Who?", "approval", ["Ada", "Bo", "Cy"], 2, {"seats": 2}), [((1, 2), 3), ((2,), 1), ((), 1)]
+    )
+    [table] = counted.tables()
+    assert table.rows == [["Cy", "4", "100%"], ["Bo", "3", "75%"], ["Ada", "0", "0%"]]
+    assert counted.ballots() == "Valid ballots: 4. Blank: 1. Total: 5."
+
+
+@pytest.mark.parametrize("winner", ["Ada", "Bo"])
+def test_the_winner_of_a_tie_stands_above_its_loser(winner):
+    question = Question("Who?", "plurality", ["Ada", "Bo"], 1, {"ties": "decide"})
+    [table] = report(question, [((0,), 2), ((1,), 2)], holders={winner: "Elected by ruling"}).tables()
+    assert (table.rows[0][0], table.marks[0].row) == (winner, 0)
 
 
 def test_a_winner_whom_the_table_does_not_explain_is_named():

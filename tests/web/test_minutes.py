@@ -96,6 +96,7 @@ async def test_an_election_has_its_decisions_first_and_named_signatories_in_ever
         assert await flaws(page) == []
         await close_dialog(page)
         sheets = await printed(page, "Print the minutes", folder / "election-en.pdf")
+        await expect(page.locator(".minutes .closing:has(.signatures) .annex")).to_have_count(1)
         word = words_in(await download(page, "Save the minutes for Word", folder / "election-en.docx"))
         await result_action(page, "Download figures or pictures")
         async with page.expect_download() as saved:
@@ -109,15 +110,15 @@ async def test_an_election_has_its_decisions_first_and_named_signatories_in_ever
             f"""
             Minutes: Annual vote | {closed:%Y, %H:%M} JST | 3 of 5 (60%). 1 more voter began
             3 ballots may not have been secret | Decisions | Ben Okafor is elected. | (2 years)
-            1. Who shall chair? | Declined | She moves. | Meek
+            1. Who shall chair? | She moves. | Meek
             3. Change the statutes? | five members | At least 2/3 was needed. | Total 3 | 4. Raise the fee
-            {NOTICE} | Carried. | deadline was moved | {REMARKS} | Sue Price | Technical annex
+            {NOTICE} | 100% voted in favour. | deadline was moved | {REMARKS} | Sue Price | How to check the count
             """,
         )
-        assert form.count(NOTICE) == 2
+        assert form.count(NOTICE) == 2 and form.count("Ben Okafor is elected.") == 1 and "Declined" in form
     assert all(f"Page {number} / {len(sheets)}" in sheet for number, sheet in enumerate(sheets, 1))
     assert all("Rowing club · Minutes: Annual vote" in sheet for sheet in sheets)
-    in_order(sheets[-1], f"{REMARKS} | Sue Price | Technical annex")
+    in_order(sheets[-1], f"{REMARKS} | Sue Price | How to check the count")
     await in_other_languages(town, election, {"de": ["Ben Okafor rückt für"], "fr": ["Relevé des décisions"]})
 
     stale = {"remarks": {"text": "Nothing."}, "version": 0}

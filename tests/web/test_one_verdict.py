@@ -71,7 +71,7 @@ async def test_the_voters_are_told_once_of_a_casting_vote_and_the_motion_fits_on
         await expect(warning).to_be_hidden()
         [sheet] = await printed(page, "Print the minutes", folder / "motion.pdf")
         word = await download(page, "Save the minutes for Word", folder / "motion.docx")
-    assert "Technical annex" in sheet
+    assert "How to check the count" in sheet
     assert zipfile.ZipFile(word).read("word/document.xml").decode().count("<w:bidi/>") == 1
     await until(lambda: len(mails()) == 2)
     in_order(" ".join(mails()), "The result has changed | Carried. | The votes are counted | Not decided yet")
@@ -116,7 +116,7 @@ async def test_the_chart_and_the_table_show_the_recount_that_decided(club, conso
         for device in ("phone", "desktop"):
             await page.set_viewport_size(SIZES[device]["viewport"])
             await shot(page, f"recount-{device}")
-        await expect(page.locator(".minutes-decision")).to_have_css("direction", "ltr")
+        await expect(page.locator(".minutes td.sentences bdi")).to_have_css("direction", "ltr")
         await printed(page, "Print the minutes", folder_for(tmp_path) / "recount.pdf")
         await download(page, "Save the minutes for Word", folder_for(tmp_path) / "recount.docx")
     async with club.at(f"/check/#{b64(election)}", "desktop") as page:
@@ -125,7 +125,7 @@ async def test_the_chart_and_the_table_show_the_recount_that_decided(club, conso
         assert "Bo" not in await page.locator(".result .bars").inner_text()
     minutes = await minutes_text(town.organiser, election)
     in_order(minutes, "1. Council | counted again without Bo. | Di (Elected) 4 | Annex: other counts | Bo 3 | Di 1")
-    assert minutes.count("elected") == 2 and "Reserves" not in minutes
+    assert minutes.count("elected") == 1 and "Reserves" not in minutes
     in_order(await result_mail(town, election), f"Round 1 · Votes | {ARABIC_NAME}: 5 · Di: 4 · Cy: 2")
 
 
@@ -140,7 +140,7 @@ async def test_after_a_resignation_the_minutes_keep_the_count_that_seated_the_ot
     in_order(
         await minutes_text(town.organiser, election),
         """
-        1. Council | Finn and Ines are elected. | Dan resigned. The ballots were counted again without Dan. Those who
+        Finn and Ines are elected. | 1. Council | Dan resigned. The ballots were counted again without Dan. Those who
         already held a seat stay in office. Finn takes the place of Dan. | The count below gave the seats.
         Elected without reaching the quota, because no rival was left: Ines. | left out of this count 5 Total 9
         Annex: other counts | This was the first count. | counted again without Dan.
@@ -158,7 +158,7 @@ async def test_the_minutes_keep_the_reason_for_a_seat_after_somebody_declines(to
     in_order(
         await minutes_text(town.organiser, election),
         """
-        1. Board | Diego has a seat because “Spain” could have no more seats | 3 seats, won by the most votes.
+        1. Board | 3 seats, won by the most votes. | Diego has a seat because “Spain” could have no more seats
         Lucía (Declined) 5 Marta (Elected) 4 Nuria (Took a vacant seat) 3 Diego (Elected) 2 Eva 1
         """,
     )

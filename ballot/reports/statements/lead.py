@@ -26,13 +26,9 @@ def lead_of(record: ResultRecord, number: int) -> Phrase | None:
     return _by_totals(count, winners[0], counts_shares(record, count.question))
 
 
-def _won_the_lot(count: DecidingCount) -> bool:
-    return any(tie.decisive and tie.broken_by == "lot" for tie in count.outcome.ties)
-
-
 def _without_totals(count: DecidingCount, name: str) -> Phrase | None:
     [winner] = count.outcome.winners
-    if _won_the_lot(count):
+    if count.decisive_lots:
         return phrase("charts.wins.lot", name=name)
     if majority := count.result.get("majority"):
         return phrase("charts.wins.grade", name=name, grade=count.question.grades[majority[winner]["grade"]])
@@ -58,7 +54,7 @@ def _by_totals(count: DecidingCount, name: str, has_shares: bool) -> Phrase | No
             "against": against,
             "margin": votes_of(margin),
         }
-    if _won_the_lot(count):
+    if count.decisive_lots:
         is_level = any(tie.round == outcome.round and tie.broken_by == "lot" for tie in outcome.ties)
         return Phrase(f"charts.wins.{unit}.lot" if is_level and unit != "shares" else "charts.wins.lot", values)
     if margin <= 0:

@@ -16,6 +16,13 @@ from .model import Phrase, ResultStatement, listed, phrase, state
 from .names import for_subject
 
 SEAT_RULES = ("limit", "reserved", "other_office")
+OUTCOMES = ("decision.accepted", "decision.reserves", "decision.tied", "decision.untried_ties", "charts.seat.open")
+"""How the keys begin of those reasons that say where matters stand."""
+
+
+def is_explanation(statement: ResultStatement) -> bool:
+    """Tells whether a statement only says how the decision came about."""
+    return (statement.role, statement.topic) == ("reason", "decision") and not statement.key.startswith(OUTCOMES)
 
 
 def interim_statement(count: DecidingCount, decision: Decision) -> ResultStatement:

@@ -3,8 +3,8 @@
 
 import { logo } from "../../ui/branding.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { directed } from "./direction.mjs";
-import { isCount, isShort, partsOf } from "./parts.mjs";
+import { directed, runsRightToLeft } from "./direction.mjs";
+import { isCount, isShort, partsOf, withoutRepeats } from "./parts.mjs";
 
 /** @import { Block, Cell, MinutesDocument } from "./minutes.mjs" */
 
@@ -18,19 +18,26 @@ export function onPaper({ language, organisation, title, date, page, body, annex
   const { style } = document.documentElement;
   style.setProperty("--minutes-title", cssString([organisation, title].filter(Boolean).join(" · ")));
   style.setProperty("--minutes-page", cssString(`${page} `));
-  // The signatures take the part before them along, so that they never stand alone on a page.
-  const parts = partsOf(body.slice(0, -1));
+  // The signatures and a short annex take the part before them along, so that they never stand alone on a page.
+  const parts = partsOf(withoutRepeats(body.slice(0, -1)));
   const closing = isShort(parts.at(-1) ?? []) ? parts.splice(-1) : [];
+  const hasShortEnd = isShort(annexes.flat());
   return html`
     <section class="minutes" lang=${language} translate="no">
       <div class="letterhead">${logo()}<p><bdi>${organisation}</bdi></p><span>${date}</span></div>
       <h1>${title}</h1>
       ${parts.map(partView)}
-      <div class="closing">${closing.map(partView)}${body.slice(-1).map(blockView)}</div>
-      ${annexes.map((annex) => html`<section class="annex ${isShort(annex) ? "short" : ""}">${partsOf(annex).map(partView)}</section>`)}
+      <div class="closing">
+        ${closing.map(partView)}${body.slice(-1).map(blockView)}${hasShortEnd ? annexes.map(annexView) : nothing}
+      </div>
+      ${hasShortEnd ? nothing : annexes.map(annexView)}
     </section>
   `;
 }
+
+/** @param {Block[]} annex */
+const annexView = (annex) =>
+  html`<section class="annex ${isShort(annex) ? "short" : ""}">${partsOf(annex).map(partView)}</section>`;
 
 /** @param {string} text */
 const cssString = (text) => `"${text.replace(/["\\\p{Cc}]/gu, (char) => `\\${char.charCodeAt(0).toString(16)} `)}"`;
@@ -59,7 +66,7 @@ function blockView(worded) {
   const block = directed(worded);
   switch (block.type) {
     case "heading":
-      return block.level === 2 ? html`<h3 dir="auto">${block.text}</h3>` : html`<h2 dir="auto">${block.text}</h2>`;
+      return block.level === 2 ? html`<h3 dir="auto">${block.text}</h3>` : headingView(block.text);
     case "text":
       return html`<p class="minutes-${block.style}" dir="auto">${block.text}</p>`;
     case "facts":
@@ -71,6 +78,13 @@ function blockView(worded) {
       return html`<div class="signatures">${lines.map(({ name, role }) => html`<p>${name ? html`${name}<br />` : nothing}${role}</p>`)}</div>`;
     }
   }
+}
+
+/** Sets a question's number apart, so that it can hang beside the words. @param {string} text */
+function headingView(text) {
+  const [number = ""] = /^\d{1,3}\. /.exec(text) ?? [];
+  const label = number && !runsRightToLeft(text) ? number : "";
+  return html`<h2 dir="auto">${label ? html`<span class="ordinal">${label}</span>` : nothing}${text.slice(label.length)}</h2>`;
 }
 
 /** @param {import("#api").Schemas["TableBlock"] & Block} table */

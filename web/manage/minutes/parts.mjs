@@ -19,6 +19,9 @@ function linesOf(block) {
 export const isShort = (blocks, most = MOST_LINES_KEPT_TOGETHER) =>
   blocks.reduce((sum, block) => sum + linesOf(block), 0) <= most;
 
+/** Leaves out what the list of decisions has already said. @param {Block[]} blocks */
+export const withoutRepeats = (blocks) => blocks.filter((block) => !(block.type === "text" && block.is_repeat));
+
 /** Begins a new part at each heading. Headings that follow each other stay in one part. @param {Block[]} blocks */
 export function partsOf(blocks) {
   /** @type {Block[][]} */

@@ -14,12 +14,13 @@ import {
   TextRun,
 } from "../../ui/vendor/docx.js";
 import { directed, runsRightToLeft } from "./direction.mjs";
-import { isCount, isShort } from "./parts.mjs";
+import { isCount, isShort, withoutRepeats } from "./parts.mjs";
 
 /** @import { Block, MinutesDocument } from "./minutes.mjs" */
 
 /** Lengths are in twentieths of a point, and font sizes in half points. This is A4 without its margins. */
 const TEXT_WIDTH = 9026;
+const FIGURE_WIDTH = 1500;
 const MOST_ROWS_KEPT_TOGETHER = 15;
 const NO_LINE = /** @type {const} */ ({ style: "none", size: 0 });
 const THIN_LINE = /** @type {const} */ ({ style: "single", size: 4, color: "999999" });
@@ -47,6 +48,7 @@ const styles = (language) => ({
     { id: "quote", name: "Wording", basedOn: "plain", run: { italics: true }, paragraph: { indent: { left: 400 } } },
     { id: "notice", name: "Notice", basedOn: "plain", run: { bold: true }, paragraph: { indent: { left: 400 } } },
     { id: "detail", name: "Detail", basedOn: "plain", run: { size: 18 } },
+    { id: "gap", name: "Gap above a table", run: { size: 4 } },
     { id: "cell", name: "Table text", run: { size: 18 }, paragraph: { spacing: { before: 30, after: 30 } } },
   ],
 });
@@ -73,7 +75,7 @@ export function asWordFile({ language, organisation, title, page, body, annexes 
 
 /** Each section begins a new page, so a short annex joins the one before. @param {Block[]} body @param {Block[][]} annexes */
 function sectionsOf(body, annexes) {
-  const sections = [[...body]];
+  const sections = [withoutRepeats(body)];
   for (const annex of annexes) {
     if (isShort(annex)) sections[sections.length - 1].push(...annex);
     else sections.push([...annex]);
@@ -138,7 +140,7 @@ function elementsOf(block, following) {
       const bold = [0, ...winners, ...(total.length ? [all.length - 1] : [])];
       const table = grid(all, columns, { borders, bold, keepsNext: next?.type === "signatures" });
       // Without a paragraph between them, two tables would merge.
-      return [paragraph(caption ?? "", { style: caption ? "detail" : "cell", keepNext: true }), table];
+      return [paragraph(caption ?? "", { style: caption ? "detail" : "gap", keepNext: true }), table];
     }
     case "signatures":
       return [
@@ -163,20 +165,35 @@ function signatureTable(lines) {
 }
 
 /**
- * A table whose columns are about as wide as their texts need.
- * @param {string[][]} rows @param {{numeric?: boolean}[]} columns If there are any, the first row is their heading.
- * @param {{borders: object, bold?: number[], keepsNext?: boolean}} look
+ * Makes each column about as wide as its texts need. Narrow tables of votes all get the same widths.
+ * @param {string[][]} rows @param {{numeric?: boolean}[]} columns
  */
-function grid(rows, columns, { borders, bold = [], keepsNext = false }) {
+function widthsOf(rows, columns) {
+  const figures = columns.slice(1);
+  if ([1, 2].includes(figures.length) && figures.every(({ numeric }) => numeric))
+    return [TEXT_WIDTH - figures.length * FIGURE_WIDTH, ...figures.map(() => FIGURE_WIDTH)];
   const longest = (/** @type {number} */ at) => rows.reduce((most, row) => Math.max(most, row[at].length), 0);
   const needs = columns.length ? columns.map((_, at) => 5 + Math.min(45, longest(at))) : [2, 3];
   const whole = needs.reduce((sum, need) => sum + need);
-  const widths = needs.map((need) => Math.floor((TEXT_WIDTH * need) / whole));
+  return needs.map((need) => Math.floor((TEXT_WIDTH * need) / whole));
+}
+
+/**
+ * Makes a table. In a column of sentences, the first line is a verdict and stands out.
+ * @param {string[][]} rows
+ * @param {{numeric?: boolean, sentences?: boolean}[]} columns If there are any, the first row is their heading.
+ * @param {{borders: object, bold?: number[], keepsNext?: boolean}} look
+ */
+function grid(rows, columns, { borders, bold = [], keepsNext = false }) {
+  const widths = widthsOf(rows, columns);
   const rowOf = (/** @type {string[]} */ texts, /** @type {number} */ number) => {
     const keepNext = number < rows.length - 1 ? rows.length <= MOST_ROWS_KEPT_TOGETHER : keepsNext;
     const cells = texts.map((text, at) => {
       const alignment = columns[at]?.numeric ? "right" : "left";
-      const children = [paragraph(text, { style: "cell", alignment, keepNext }, bold.includes(number))];
+      const hasVerdict = Boolean(columns[at]?.sentences);
+      const children = (hasVerdict ? text.split("\n") : [text]).map((line, place) =>
+        paragraph(line, { style: "cell", alignment, keepNext }, bold.includes(number) || (hasVerdict && !place)),
+      );
       return new TableCell({ children, width: { size: widths[at], type: "dxa" }, margins: { right: 120 } });
     });
     return new TableRow({ children: cells, cantSplit: true, ...(columns.length && !number && { tableHeader: true }) });
