@@ -159,7 +159,7 @@ async def test_the_minutes_keep_the_reason_for_a_seat_after_somebody_declines(to
         await minutes_text(town.organiser, election),
         """
         1. Board | 3 seats, won by the most votes. | Diego has a seat because “Spain” could have no more seats
-        Lucía (Declined) 5 Marta (Elected) 4 Nuria (Took a vacant seat) 3 Diego (Elected) 2 Eva 1
+        Lucía (Declined) 5 100% Marta (Elected) 4 80% Nuria (Took a vacant seat) 3 60% Diego (Elected) 2 40% Eva 1
         """,
     )
     assert "5 ballots counted." in await result_mail(town, election)
