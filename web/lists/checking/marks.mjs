@@ -15,7 +15,8 @@ import { folded } from "../members.mjs";
 
 /** The key of all dates, so that a column such as "Fee paid on" has two values. No folded cell is in capitals. */
 export const ANY_DATE = "DATE";
-const DATE = /^(?:\d{4}-\d\d-\d\d|\d\d?[./-]\d\d?[./-]\d{2,4}|\d\d?\.?[ -]\p{L}{3,9}\.?[ -]\d{2,4})(?:[ T].*)?$/u;
+const DATE =
+  /^(?:\d{4}[./-]\d\d?[./-]\d\d?|\p{L}{3,9}\.? \d\d?, \d{4}|\d\d?[./-]\d\d?[./-]\d{2,4}|\d\d?\.?[ -]\p{L}{3,9}\.?[ -]\d{2,4})(?:[ T].*)?$/u;
 
 /** Words for a member who has not paid, or has left. */
 export const NOT_IN_GOOD_STANDING =

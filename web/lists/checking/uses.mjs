@@ -99,18 +99,23 @@ function postalFree(roles, { columns }) {
 }
 
 /** Returns the first rows that have an address, or the first of all if none has. @param {Grid} grid */
-function sampleOf({ listing }) {
-  const rows = listing.rows.slice(0, SAMPLE_ROWS);
+function sampleOf({ listing }, size = SAMPLE_ROWS) {
+  const rows = listing.rows.slice(0, size);
   return rows.some(hasAt) ? rows.filter(hasAt) : rows;
 }
 
 /** Finds the columns that tell who has paid or is still a member, because statutes often tie the vote to that. @param {Grid} grid @param {Column[]} columns */
 function standingColumns(grid, columns) {
-  const rows = sampleOf(grid);
+  const sample = sampleOf(grid);
+  /** @param {string} text */
+  const isAboutStanding = (text) => PAID.test(text) || NOT_IN_GOOD_STANDING.test(text);
   return columns.filter(({ number, heading }) => {
-    const states = [...new Set(rows.map((row) => valueKey(row.cells[number - 1] ?? "")))];
-    const isAboutStanding = [heading, ...states].some((text) => PAID.test(text) || NOT_IN_GOOD_STANDING.test(text));
-    return isAboutStanding && states.length > 1 && states.length <= MAX_STATES;
+    /** @param {Grid["rows"]} rows */
+    const cellsIn = (rows) => [...new Set(rows.map(({ cells }) => cells[number - 1] ?? ""))];
+    if (![heading, ...cellsIn(sample)].some(isAboutStanding)) return false;
+    // A sorted list has those who have not paid at its end, and receipts or amounts may all differ.
+    const states = new Set(cellsIn(sampleOf(grid, Infinity)).map(valueKey));
+    return states.size > 1 && (states.size <= MAX_STATES || (isAboutStanding(heading) && states.has("")));
   });
 }
 
