@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { checkList } from "../../web/lists/checking/check.mjs";
-import { sourceOf } from "../../web/lists/roll.mjs";
+import { sourceOf } from "../../web/lists/source.mjs";
 
 for (const { bytes, choices } of JSON.parse(readFileSync(0, "utf8"))) {
   const source = await sourceOf(Uint8Array.from(Buffer.from(bytes, "hex"))).catch((unclear) => unclear);

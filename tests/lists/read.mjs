@@ -1,7 +1,8 @@
 // Reads the lists on standard input as the page does: first unasked, then with what was chosen.
 
 import { readFileSync } from "node:fs";
-import { readRoll, sourceOf } from "../../web/lists/roll.mjs";
+import { readRoll } from "../../web/lists/roll.mjs";
+import { sourceOf } from "../../web/lists/source.mjs";
 
 for (const { bytes, chosen } of JSON.parse(readFileSync(0, "utf8"))) {
   const found = await sourceOf(Uint8Array.from(Buffer.from(bytes, "hex"))).then(

@@ -225,3 +225,60 @@ def test_a_flat_that_is_listed_twice_counts_once() -> None:
     text = f"Flat,Name,Email,Votes\n1,Ada,{A},5\n2,Ada,{A},5\n2,Ada,{A},5"
     _, result = check(text, {"answers": {"sameName": False}})
     assert [voter["weight"] for voter in result["voters"]] == [10]
+
+
+def test_a_long_list_has_no_voters_while_it_is_checked_and_loses_no_choice_made_meanwhile() -> None:
+    script = """const { UnsentList } = await import("./web/manage/roll/unsent-list.mjs");
+        const desk = { election: { id: "new" }, page: { update() {} } };
+        const list = new UnsentList(desk);
+        const show = ({ isChecking, needsLook, voters }) => answer([isChecking, needsLook, voters.length]);
+        const row = (_, place) => `m${place}@example.org,${["gold", "silver", "none"][place % 3]},${"x".repeat(400)}`;
+        const text = ["Email,Card,Note", ...Array.from({ length: 600 }, row)].join("\\n");
+        list.fill(text);
+        show(list);
+        await list.checked();
+        show(list);
+        list.chooseUses([[3, "eligible"]]);
+        list.chooseUses([[2, "eligible"]]);
+        show(list);
+        await list.checked();
+        list.chooseValues({ gold: true });
+        list.chooseValues({ silver: true });
+        show(new UnsentList(desk));
+        await list.checked();
+        show(list);
+        answer(new UnsentList(desk).result === list.result);
+        list.fill(`${text}\\n`);
+        const overtaken = list.checked();
+        list.fill("");
+        await overtaken;
+        show(list);"""
+    checking = [True, True, 0]
+    chosen = [False, True, 400]
+    assert run_in_page(script) == [checking, [False, False, 600], checking, chosen, chosen, True, [False, False, 0]]
+
+
+@pytest.mark.parametrize(("cell", "values"), [("2027/01/{}", 2), ("Jan {}, 2027", 2), ("receipt {}", 21)])
+def test_a_column_of_fees_is_asked_about_however_they_are_noted_and_wherever_one_is_missing(
+    cell: str, values: int
+) -> None:
+    rows = [f"m{place}@example.org;{cell.format(1 + place % 20)}" for place in range(1000)]
+    unasked, chosen = check("\n".join(["Email;Fee paid", *rows, f"{A};"]), {"columns": {2: "eligible"}})
+    assert (unasked["isSettled"], len(chosen["values"])) == (False, values)
+
+
+def test_an_earlier_result_changes_nothing_but_the_time() -> None:
+    generated = [vars(generated_list(seed)) for seed in range(20)]
+    assert node.evaluate(f"""
+        import {{ deepStrictEqual }} from "node:assert";
+        import {{ checkList }} from "./web/lists/checking/check.mjs";
+        const setting = {{ groups: [], needsAddresses: true }};
+        let result;
+        for (const {{ text, choices }} of {json.dumps(generated)}) {{
+          for (const columns of [choices.columns, {{ 1: "name", 2: "number", 3: "email" }}, {{}}]) {{
+            result = checkList(text, {{ ...choices, columns }}, setting, result?.stages);
+            deepStrictEqual(result.outcomes, checkList(text, {{ ...choices, columns }}, setting).outcomes);
+          }}
+        }}
+        console.log(true);
+    """) == [True]

@@ -15,6 +15,12 @@ pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 FORM = "new/start"
 PLOTS = ROLLS.parent / "lists" / "plots.csv"
+PASTE = """(field, text) => {
+  const clipboardData = new DataTransfer();
+  clipboardData.setData("text/plain", text);
+  field.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+  return document.querySelector(".list-count").textContent;
+}"""
 
 
 async def stored_voters(console: Console, election: str) -> list[dict]:
@@ -77,6 +83,10 @@ async def test_a_refusal_leads_back_to_the_table_and_opens_nothing(console: Cons
     async with console.at(FORM) as sue:
         page = sue.page
         await page.fill("#text-0", "Shall we race?")
+        long_list = "Email,Note\n" + "".join(f"m{row}@rival.example,{'x' * 1000}\n" for row in range(1000))
+        assert await page.locator("#roll").evaluate(PASTE, long_list) == "Checking your list…"
+        await says(page, "1,000 will get a vote")
+        await press(page, "Use another list")
         await page.fill("#roll", "To: ann@rival.example, bo@rival.example, ann@rival.example")
         await says(page, "2 will get a vote", "1 repeated entry adds no vote.")
         await look(page, "list-clean")

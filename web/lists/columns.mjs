@@ -114,7 +114,8 @@ function header(rows) {
 export function addressPlaces(rows) {
   const counts = Array(MOST_COLUMNS).fill(0);
   for (const { cells } of rows) {
-    for (const [place, cell] of cells.slice(0, MOST_COLUMNS).entries()) counts[place] += Number(isAddress(cell));
+    const width = Math.min(cells.length, MOST_COLUMNS);
+    for (let place = 0; place < width; place += 1) counts[place] += Number(isAddress(cells[place]));
   }
   const most = Math.max(...counts);
   return [...counts.keys()].filter((place) => 10 * counts[place] > most);
@@ -124,7 +125,8 @@ export function addressPlaces(rows) {
 export function columnsOf({ headings, rows, hiddenColumns }) {
   const examples = [];
   for (const { cells } of rows) {
-    for (const [place, cell] of cells.slice(0, MOST_COLUMNS).entries()) examples[place] ||= cell;
+    const width = Math.min(cells.length, MOST_COLUMNS);
+    for (let place = 0; place < width; place += 1) examples[place] ||= cells[place];
   }
   const short = (text = "") => text.slice(0, LONGEST_HEADING);
   const column = (_, place) => ({

@@ -17,8 +17,7 @@ const PLAIN_LETTERS = { ø: "o", ł: "l", đ: "d", æ: "a", œ: "o" };
 const WORD = /[^\s!-/:-@[-`{-~\u00b7\u2010-\u2015\u3001\u30fb]+/g;
 
 /** The number without the zeros that a spreadsheet drops. @param {string} number @returns {string} */
-export const unpadded = (number) =>
-  folded(number).replace(/\d+/g, (/** @type {string} */ digits) => digits.replace(/^0+(?=\d)/, ""));
+export const unpadded = (number) => folded(number).replace(/(^|\D)0+(?=\d)/g, "$1");
 
 /** Müller, Mueller and Muller are one word. @param {string} name @returns {string[]} */
 const wordsOf = (name) =>
@@ -86,11 +85,13 @@ export function firstName(name) {
  * @param {string} name @param {string} other
  */
 export function areAlike(name, other) {
+  if (name === other) return true;
   const [these, those] = [keyWords(name), keyWords(other)];
   const generation = (/** @type {string[]} */ words) =>
     [...new Set(words.filter((word) => GENERATION.test(word)))].join();
   if (generation(these) !== generation(those)) return false;
-  return isWithin(these, those) || isWithin(those, these) || joined(name).some((text) => joined(other).includes(text));
+  if (isWithin(these, those) || isWithin(those, these)) return true;
+  return these.join("").length === those.join("").length && joined(name).some((text) => joined(other).includes(text));
 }
 
 /** @param {string[]} words @param {string[]} others */
@@ -140,23 +141,27 @@ function withALetterLess(name) {
 export class Lookalikes {
   /** By the kind of a detail, and the detail. @type {Map<string, Person[]>} */
   #index = new Map();
+  /** Those whose names are not yet indexed by their parts, which only `sharing` needs. */
+  #withoutParts;
 
   /** @param {Person[]} people */
   constructor(people) {
+    this.#withoutParts = [...people];
     for (const person of people) {
       const [email, key] = [person.email.toLowerCase(), nameKey(person.name)];
-      const details = [
+      this.#add(person, [
         person.number && `number ${unpadded(person.number)}`,
         email && `email ${email}`,
         key && `name ${key}`,
         key && `both ${email} ${key}`,
-        ...shorterKeys(person.name).map((shorter) => `shorter ${shorter}`),
-        ...partsOf(person.name),
-      ];
-      for (const detail of details.filter(Boolean)) {
-        if (!this.#index.has(detail)) this.#index.set(detail, []);
-        this.#index.get(detail)?.push(person);
-      }
+      ]);
+    }
+  }
+
+  /** @param {Person} person @param {string[]} details */
+  #add(person, details) {
+    for (const detail of details.filter(Boolean)) {
+      if (!this.#index.get(detail)?.push(person)) this.#index.set(detail, [person]);
     }
   }
 
@@ -184,6 +189,8 @@ export class Lookalikes {
    * @param {Named} person
    */
   sharing({ number, name, email }) {
+    for (const person of this.#withoutParts.splice(0))
+      this.#add(person, [...shorterKeys(person.name).map((key) => `shorter ${key}`), ...partsOf(person.name)]);
     const names = [nameKey(name), ...shorterKeys(name)].map((key) => `name ${key}`);
     const exact = this.#with(
       `number ${unpadded(number)}`,

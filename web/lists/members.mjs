@@ -33,7 +33,10 @@ const searchable = (text) =>
 /** A test whether number, name and address have all these words, in whatever case and with whatever accents. */
 export function searchFor(text) {
   const words = searchable(text).split(/\s+/).filter(Boolean);
-  return (member) => words.every((word) => searchable(labelOf(member)).includes(word));
+  return (member) => {
+    const label = searchable(labelOf(member));
+    return words.every((word) => label.includes(word));
+  };
 }
 
 /** @typedef {{number: string, name: string, email: string}} Named */

@@ -2,31 +2,24 @@
 // `lists/roll.py` does the same for command and API, and one table of cases holds both to the same result.
 
 import { bare, isAddress } from "./cells.mjs";
-import { ALL, columnsOf, divide, fit, hasAt, hasHeadings, hasMembers } from "./columns.mjs";
-import { count, isAscii } from "./members.mjs";
+import { ALL, columnsOf, divide, hasHeadings } from "./columns.mjs";
+import { isAscii } from "./members.mjs";
 import { Reading } from "./reading.mjs";
-import { areRecipients, hasField, unwrapped } from "./recipients.mjs";
+import { areRecipients } from "./recipients.mjs";
 import { assign, postalColumns } from "./roles.mjs";
-import { decode, isWorkbook, textRows, Unclear, worksheets } from "./sheet.mjs";
+import { Unclear } from "./sheet.mjs";
+import { sheetOf } from "./source.mjs";
 import { TableReader } from "./table.mjs";
 
 /**
  * @typedef {import("./columns.mjs").Chosen} Chosen
  * @typedef {import("./sheet.mjs").Row} Row
- * @typedef {import("./sheet.mjs").Worksheet} Worksheet
- * @typedef {Worksheet & {isFromMail?: boolean}} Sheet `isFromMail`: it began with a word such as "To:".
- * @typedef {string | Uint8Array | Map<string, Worksheet>} Source Pasted text, the bytes of a text file, or a workbook.
+ * @import { Sheet, Source } from "./source.mjs"
  */
 
-/** Each weight in each group has its own key, and so a ballot shows both. */
-export const MOST_WEIGHTS = 1000;
-export const OLD_ENCODING = "windows-1252";
 /** The causes for which a line is left out although nothing is wrong with it. */
 const INTENDED = ["ineligible", "hidden", "title", "twice"];
 const NAMING = /** @type {const} */ (["email", "number", "name", "first_name", "infix", "other_name"]);
-
-/** What `readRoll` takes, from the bytes of a file. Throws Unclear. @returns {Promise<Source>} */
-export const sourceOf = async (bytes) => (isWorkbook(bytes) ? worksheets(bytes) : bytes);
 
 /** @param {Source} source @param {Chosen} [chosen] */
 export function readRoll(source, chosen = {}) {
@@ -41,56 +34,6 @@ export function readRoll(source, chosen = {}) {
     Object.assign(reading, { members: [], refused: [], faulty: [], unclear: error });
   }
   return reading;
-}
-
-/**
- * Returns the rows of the list, and notes in `reading` which sheet and encoding it took. Throws Unclear.
- * @param {{sheet: string, assumed: string}} reading @param {Source} source @param {Chosen} chosen @returns {Sheet}
- */
-export function sheetOf(reading, source, chosen) {
-  if (typeof source === "string") return textSheet(source);
-  if (source instanceof Map) {
-    reading.sheet = chosen.sheet || chooseSheet(source);
-    return source.get(reading.sheet) ?? { rows: [] };
-  }
-  try {
-    return textSheet(decode(source, chosen.encoding));
-  } catch (error) {
-    if (error.what !== "encoding" || chosen.encoding) throw error;
-    reading.assumed = OLD_ENCODING;
-    return textSheet(new TextDecoder(OLD_ENCODING).decode(source));
-  }
-}
-
-/** @param {string} text @returns {Sheet} */
-function textSheet(text) {
-  const rows = textRows(text, fit);
-  if (hasHeadings(rows)) return { rows };
-  const plain = unwrapped(text);
-  return { rows: plain === text ? rows : textRows(plain, fit), isFromMail: hasField(rows[0]?.text ?? "") };
-}
-
-/**
- * The only sheet that may be the list: it names voters, or is a table that is longer than all that do. A hidden one
- * must be chosen. Throws Unclear.
- * @param {Map<string, Worksheet>} sheets
- */
-function chooseSheet(sheets) {
-  const all = [...sheets].map(([name, sheet]) => ({ name, ...sheet }));
-  const naming = all.filter(({ rows }) => rows.some(hasAt) || hasMembers(rows));
-  const longest = naming.length ? Math.max(...naming.map(({ rows }) => rows.length)) : Infinity;
-  const fitting = all.filter(
-    (one) => naming.includes(one) || count(one.rows, ({ cells }) => count(cells, Boolean) > 1) > longest,
-  );
-  const shown = fitting.filter(({ isHidden }) => !isHidden).map(({ name }) => name);
-  if (shown.length > 1) throw new Unclear("sheet", shown);
-  if (fitting.length && !shown.length)
-    throw new Unclear(
-      "sheet",
-      fitting.map(({ name }) => name),
-      "hidden",
-    );
-  return shown[0] ?? all.find(({ isHidden }) => !isHidden)?.name ?? "";
 }
 
 /** @param {Reading} reading @param {Sheet} sheet @param {Chosen} chosen */

@@ -92,7 +92,7 @@ function rowsOf(lines, start, separator, most = Infinity) {
     const [line, text] = [at + 1, lines[at]];
     const cells = cellsOf(text, cell) ?? cellsOf(lines.slice(at, at + MOST_LINES_OF_A_ROW).join("\n"), cell);
     const row = cells ? { line, text, cells: cells.map(trimmed) } : { line, text, cells: [], isFaulty: true };
-    if (cells) at += cells.join("").split("\n").length - 1;
+    if (cells && text.includes('"')) at += cells.join("").split("\n").length - 1;
     if (row.isFaulty || row.cells.some(Boolean)) rows.push(row);
   }
   return rows;

@@ -3,6 +3,8 @@
 
 /** @type {Record<string, string>} */
 export const MARKS = { point: ".", comma: "," };
+/** Each weight in each group has its own key, and so a ballot shows both. */
+export const MOST_WEIGHTS = 1000;
 /** What the shares of a house or a company add up to. */
 const WHOLES = [100, 1000, 10_000];
 const MOST_DECIMALS = 9;

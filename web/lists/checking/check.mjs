@@ -3,15 +3,17 @@
 
 import { oneLine } from "../cells.mjs";
 import { namesAddresses } from "../columns.mjs";
-import { MOST_WEIGHTS } from "../roll.mjs";
+import { MOST_WEIGHTS } from "../weights.mjs";
 import { EntryReader } from "./entries.mjs";
 import { readGrid } from "./grid.mjs";
 import { valuesOf } from "./marks.mjs";
 import { CAUSES, decide } from "./outcomes.mjs";
+import { withoutPauses } from "./pauses.mjs";
 import { isAnswered, propose } from "./uses.mjs";
 
 /**
- * @import { Source } from "../roll.mjs"
+ * @import { Pausable } from "../../lib/parallel/work.mjs"
+ * @import { Source } from "../source.mjs"
  * @import { Unclear } from "../sheet.mjs"
  * @import { Setting } from "./entries.mjs"
  * @import { Grid, Layout } from "./grid.mjs"
@@ -28,14 +30,18 @@ const HARMLESS = ["sameAddress", "repeated", "namesakes"];
 /** A row that is left out for these may still name a voter of the roll. @type {Cause[]} */
 const UNREAD = ["faulty", "badAddress", "remark"];
 
+/** Checks a list at once. @param {Parameters<typeof checkInSteps>} inputs */
+export const checkList = (...inputs) => withoutPauses(checkInSteps(...inputs));
+
 /**
+ * Checks a list, and yields wherever the page may draw.
  * @param {Source | Unclear} source Or why a file cannot be read.
  * @param {Choices} choices
  * @param {Setting} setting
  * @param {Stages} [earlier] Of an earlier result. It only saves time.
  */
-export function checkList(source, choices, setting, earlier) {
-  const stages = stagesOf(source, choices, setting, earlier);
+export function* checkInSteps(source, choices, setting, earlier) {
+  const stages = yield* stagesOf(source, choices, setting, earlier);
   const { grid, proposal, reader } = stages;
   const { entries, sharing, uses, places, doubtfulWeight, postalColumns } = reader;
   /** @param {Use} use */
@@ -44,7 +50,13 @@ export function checkList(source, choices, setting, earlier) {
   const values = markColumn ? valuesOf(markColumn.heading, marksIn(entries, choices), choices.values ?? {}) : null;
   const hasHeadings = grid.headingLine > 0;
   const numberHeading = oneLine(columnFor("number")?.heading ?? "").normalize();
-  const { outcomes, voters, problems } = decide(entries, choices, { values, hasHeadings, numberHeading, sharing });
+  const { outcomes, voters, problems } = yield* decide(entries, choices, {
+    values,
+    hasHeadings,
+    numberHeading,
+    sharing,
+  });
+  yield;
   const counts = countsOf(outcomes, voters);
   const doubts = proposal.doubts.map((doubt) => ({ ...doubt, isOpen: !isAnswered(doubt, choices.columns ?? {}) }));
   const openQuestions = [grid.doubt, doubtfulWeight && !choices.decimal, ...doubts.map(({ isOpen }) => isOpen)];
@@ -90,16 +102,25 @@ function mayHideVoters({ headingLine, listing: { headings, titles } }, emailPlac
   return !isKnown || titles.some(({ cells }) => cells.filter(Boolean).length > 1);
 }
 
-/** Reads again only what a choice has changed. @param {Source | Unclear} source @param {Choices} choices @param {Setting} setting @param {Stages} [earlier] @returns {Stages} */
-function stagesOf(source, choices, setting, earlier) {
-  const { sheet, encoding, headingLine, isEveryAddress, columns, decimal } = choices;
-  const inputs = [[sheet, encoding, headingLine, isEveryAddress], setting, [columns, decimal]];
-  const keys = inputs.map((_, stage) => JSON.stringify(inputs.slice(0, stage + 1)));
+/** @param {Layout} layout */
+const layoutKey = ({ sheet, encoding, headingLine, isEveryAddress }) =>
+  JSON.stringify([sheet, encoding, headingLine, isEveryAddress]);
+
+/** Tells whether the stages have the rows and columns of this list. @param {Stages} stages @param {Source | Unclear} source @param {Layout} layout */
+export const hasGridOf = (stages, source, layout) => stages.source === source && stages.keys[0] === layoutKey(layout);
+
+/** Reads again only what a choice has changed. @param {Source | Unclear} source @param {Choices} choices @param {Setting} setting @param {Stages} [earlier] @returns {Pausable<Stages>} */
+function* stagesOf(source, choices, setting, earlier) {
+  const inputs = [layoutKey(choices), JSON.stringify(setting), JSON.stringify([choices.columns, choices.decimal])];
+  const keys = inputs.map((_, stage) => inputs.slice(0, stage + 1).join());
   /** @param {number} stage */
   const reusable = (stage) => (earlier?.source === source && earlier.keys[stage] === keys[stage] ? earlier : undefined);
   const grid = reusable(0)?.grid ?? readGrid(source, choices);
+  yield;
   const proposal = reusable(1)?.proposal ?? propose(grid, setting.groups);
-  const reader = reusable(2)?.reader ?? new EntryReader(grid, proposal, choices, setting);
+  yield;
+  const reader =
+    reusable(2)?.reader ?? (yield* new EntryReader(grid, proposal, choices, setting).read(earlier?.reader));
   return { source, keys, grid, proposal, reader };
 }
 

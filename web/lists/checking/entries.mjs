@@ -12,9 +12,11 @@ import { postalColumns } from "../roles.mjs";
 import { valueIn } from "../sheet.mjs";
 import { postalAddress, postalLines, severalGroups, spellings, wholeName } from "../table.mjs";
 import { isDoubtful, MARKS, markOf, WeightColumn } from "../weights.mjs";
+import { mapWithPauses } from "./pauses.mjs";
 import { sharingEntries } from "./repeats.mjs";
 
 /**
+ * @import { Pausable } from "../../lib/parallel/work.mjs"
  * @import { Column } from "../columns.mjs"
  * @import { Row } from "../sheet.mjs"
  * @import { Grid } from "./grid.mjs"
@@ -55,6 +57,16 @@ const ROUNDED = /^\d[.,]\d+E\+\d+$/;
 const BETWEEN_ADDRESSES = /\s*\n\s*|\s*\/\s*(?=[^\s@]+@)|\s+(?:&|and|or|und|oder|et|ou)\s+(?=[^\s@]+@)/g;
 
 export class EntryReader {
+  /** @type {Entry[]} */
+  entries = [];
+  /** @type {Set<Entry>} */
+  sharing = new Set();
+  /** @type {ReturnType<typeof findRemarks>} */
+  remarks = new Map();
+  /** By the line. Most choices leave its name and address as they were, and those cost most. @type {Entry[]} */
+  #earlierEntries = [];
+  #keepsPostal = false;
+
   /**
    * @param {Grid} grid @param {Proposal} proposal
    * @param {{columns?: Uses, decimal?: string}} choices @param {Setting} setting
@@ -98,10 +110,20 @@ export class EntryReader {
     this.severalGroups = severalGroups(/** @type {string[]} */ ([...this.groups.values()]), setting.groups);
     // Some programs write every whole number as 1041.0.
     this.hasFloats = rows.every((row) => /^(?!\d)|\.0$/.test(this.#cell(row, "number")));
+  }
+
+  /** Reads all rows into `entries`. @param {EntryReader} [earlier] It only saves time. @returns {Pausable<EntryReader>} */
+  *read(earlier) {
+    const { grid } = this;
+    const { rows } = grid.listing;
     const suspectRows = rows.every(hasAt) ? rows.slice(-FOOT - 1) : rows;
-    this.remarks = findRemarks(grid.isRecipients ? [] : suspectRows.map((row) => this.#line(row)));
-    this.entries = grid.rows.flatMap((row) => this.#entriesOf(row));
-    this.sharing = sharingEntries(this.entries);
+    this.remarks = findRemarks(yield* mapWithPauses(grid.isRecipients ? [] : suspectRows, (row) => this.#line(row)));
+    this.#keepsPostal = JSON.stringify(earlier?.postalLines) === JSON.stringify(this.postalLines);
+    for (const entry of earlier?.entries ?? []) this.#earlierEntries[entry.row.line] = entry;
+    this.entries = (yield* mapWithPauses(grid.rows, (row) => this.#entriesOf(row))).flat();
+    this.#earlierEntries = [];
+    this.sharing = yield* sharingEntries(this.entries);
+    return this;
   }
 
   /** @param {Row} row @param {Use} use */
@@ -153,9 +175,15 @@ export class EntryReader {
     }
     const group = this.groups.get(this.#cell(row, "group")) ?? "";
     const groups = this.severalGroups.get(group) ?? [group];
-    return this.#addresses(row)
-      .flatMap((cell) => groups.map((part) => ({ cell, part })))
-      .map(({ cell, part }, place) => this.#entry(place ? `${row.line}.${place}` : `${row.line}`, row, cell, part));
+    /** @type {Entry[]} */
+    const entries = [];
+    for (const cell of this.#addresses(row)) {
+      for (const part of groups) {
+        const id = entries.length ? `${row.line}.${entries.length}` : `${row.line}`;
+        entries.push(this.#entry(id, row, cell, part));
+      }
+    }
+    return entries;
   }
 
   /** Whether the row is only `Ada <ada@example.org>` or an address, typed below a table that asks for no more. @param {Row} row */
@@ -180,7 +208,8 @@ export class EntryReader {
   /** @param {string} id @param {Row} row @param {string} cell @param {string} group @returns {Entry} */
   #entry(id, row, cell, group) {
     const written = isBlank(cell) ? "" : bare(cell);
-    const email = written && normalAddress(written);
+    const earlier = this.#earlierEntries.at(row.line);
+    const email = earlier && earlier.written === written ? earlier.email : written && normalAddress(written);
     const wholeCell = oneLine(this.#name(row) || nameBeside(cell)).normalize();
     // An address that has slipped into the names is no name.
     const name = !email && wholeCell.includes("@") ? "" : wholeCell;
@@ -197,11 +226,11 @@ export class EntryReader {
       name,
       group: details.group,
       weight,
-      numberKey: number && unpadded(number),
-      nameKey: name && nameKey(name),
+      numberKey: earlier && earlier.number === number ? earlier.numberKey : number && unpadded(number),
+      nameKey: earlier && earlier.name === name ? earlier.nameKey : name && nameKey(name),
       email,
       written,
-      postal: postalAddress(row, this.postalLines),
+      postal: earlier?.row === row && this.#keepsPostal ? earlier.postal : postalAddress(row, this.postalLines),
       mark: this.#cell(row, "eligible"),
       share: "weight" in this.places ? folded(`${number} ${row.cells[this.unitPlace] || weight}`) : "",
       hasUnit: this.unitPlace >= 0 && Boolean(row.cells[this.unitPlace]),

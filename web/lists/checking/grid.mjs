@@ -5,12 +5,12 @@ import { bare, isAddress, nameBeside } from "../cells.mjs";
 import { columnsOf, divide, hasHeadings } from "../columns.mjs";
 import { isAscii } from "../members.mjs";
 import { areRecipients, recipients } from "../recipients.mjs";
-import { sheetOf } from "../roll.mjs";
 import { Unclear } from "../sheet.mjs";
+import { sheetOf } from "../source.mjs";
 
 /**
  * @import { Column, Listing } from "../columns.mjs"
- * @import { Sheet, Source } from "../roll.mjs"
+ * @import { Sheet, Source } from "../source.mjs"
  * @import { Row } from "../sheet.mjs"
  */
 

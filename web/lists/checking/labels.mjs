@@ -23,17 +23,21 @@ export function labelWithGroup(voter) {
  * the voters.
  * @param {Member[]} voters @param {string} numberHeading Such as "Plot", or "".
  */
-export function tellApart(voters, numberHeading) {
+export function* tellApart(voters, numberHeading) {
+  yield;
   const households = [...groupedBy(voters, ({ email }) => email)].filter(([, household]) => household.length > 1);
   for (const [email, household] of households) if (email) labelWithNumbers(household, numberHeading);
+  yield;
   countOff(voters, "number", () => true);
   for (const [email, household] of households) {
+    yield;
     countOff(household, "name", (namesakes) => Boolean(email) || namesakes.some(({ number }) => !number));
     if (household.every(({ number }) => number)) continue;
     // Whoever has no name matches everybody at the address.
     if (email) numberThem(nameless(household), "name", new Set(household.map(({ name }) => folded(name))));
     if (email && household.length > HOUSEHOLD) for (const voter of household) voter.distinct = true;
   }
+  yield;
   for (const family of familiesOf(voters)) {
     if (family.length > 1) for (const place of family) voters[place].distinct = true;
   }

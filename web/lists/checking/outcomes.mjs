@@ -5,6 +5,7 @@ import { bare, normalAddress } from "../cells.mjs";
 import { normalWeight, sumOf } from "../weights.mjs";
 import { labelWithGroup, tellApart } from "./labels.mjs";
 import { valueKey } from "./marks.mjs";
+import { mapWithPauses } from "./pauses.mjs";
 import { EarlierVoters } from "./repeats.mjs";
 
 /**
@@ -79,7 +80,7 @@ export const canVote = ({ fault, email, name, number }) => !fault && Boolean(ema
  * @param {{values: Map<string, Value> | null, hasHeadings: boolean, numberHeading: string, sharing: Set<Entry>}} list
  *   Only the entries in `sharing` are compared with each other.
  */
-export function decide(entries, choices, { values, hasHeadings, numberHeading, sharing }) {
+export function* decide(entries, choices, { values, hasHeadings, numberHeading, sharing }) {
   const decider = new Decider(choices, values, hasHeadings);
   const typedAddresses = new Set(
     Object.values(choices.addresses ?? {}).map((text) => normalAddress(bare(text.trim()))),
@@ -91,10 +92,11 @@ export function decide(entries, choices, { values, hasHeadings, numberHeading, s
     typedAddresses.has(entry.email) ||
     entry.number.endsWith(")") ||
     entry.name.endsWith(")");
-  const outcomes = entries.map((entry) => decider.take(entry, mayRepeat(entry)));
+  const outcomes = yield* mapWithPauses(entries, (entry) => decider.take(entry, mayRepeat(entry)));
   const voters = outcomes.filter(({ kind }) => kind === "voter").map(({ voter }) => /** @type {Member} */ (voter));
   for (const voter of decider.groupBallots) labelWithGroup(voter);
-  tellApart(decider.comparedVoters, numberHeading);
+  yield* tellApart(decider.comparedVoters, numberHeading);
+  yield;
   return { outcomes, voters, problems: decider.problems() };
 }
 

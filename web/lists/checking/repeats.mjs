@@ -24,11 +24,14 @@ export const REPEATS = /** @type {const} */ ([
 ]);
 
 /** Finds the entries that have a row, a number, an address or a name in common with another. @param {Entry[]} entries */
-export function sharingEntries(entries) {
+export function* sharingEntries(entries) {
   /** @type {Set<Entry>} */
-  const sharing = new Set();
-  for (const detail of /** @type {const} */ (["row", "numberKey", "email", "nameKey"])) {
-    /** @type {Map<unknown, Entry>} */
+  const sharing = new Set(
+    entries.filter(({ row }, place) => row === entries[place - 1]?.row || row === entries[place + 1]?.row),
+  );
+  for (const detail of /** @type {const} */ (["numberKey", "email", "nameKey"])) {
+    yield;
+    /** @type {Map<string, Entry>} */
     const holders = new Map();
     for (const entry of entries) {
       const holder = holders.get(entry[detail]);

@@ -7,13 +7,14 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { ListTable } from "./table/screen.mjs";
 import { countSentence, leftOutSentences, openSentence, sentences, sharingSentence } from "./table/words.mjs";
-import { UnsentList } from "./unsent-list.mjs";
+import { MAX_EDITABLE_LENGTH, UnsentList } from "./unsent-list.mjs";
 
 export class ListField extends UnsentList {
   /** @type {ListTable | null} */
   #table = null;
   /** What the organiser was about to do when the table opened. @type {(() => unknown) | undefined} */
   #nextStep;
+  #isOpeningFile = false;
 
   /** While it is, the screen shows `table()` in place of itself. */
   get isTableOpen() {
@@ -48,7 +49,7 @@ export class ListField extends UnsentList {
       return this.#nextStep?.();
     };
     const onLeave = () => {
-      if (this.kept.file) this.fill("");
+      if (!this.isEditable) this.fill("");
       this.desk.problem = null;
       this.#returnTo("roll");
     };
@@ -63,8 +64,14 @@ export class ListField extends UnsentList {
   }
 
   /** Takes a whole list, and shows the table if that is needed. @param {string} text */
-  paste(text) {
+  async paste(text) {
     this.fill(text);
+    if (this.isChecking) {
+      this.desk.page.update();
+      document.getElementById("opened")?.focus();
+      await this.checked();
+      if (this.text !== text || this.isTableOpen || !document.getElementById("list-link")) return;
+    }
     if (this.needsLook) this.openTable();
     else this.desk.page.update();
   }
@@ -79,8 +86,8 @@ export class ListField extends UnsentList {
     };
     return html`<div class="short-list" @dragover=${(/** @type {Event} */ event) => event.preventDefault()} @drop=${onDrop}>
       ${this.lostFile ? notice({ text: t("list.reopen", { name: this.lostFile }) }) : nothing}
-      ${this.kept.file ? this.#fileName() : this.#textField(label, hint, this.isEmpty ? error : "")}
-      <p class="list-count" role="status">${this.isEmpty ? nothing : this.#count()}</p>
+      ${this.isEditable ? this.#textField(label, hint, this.isEmpty ? error : "") : this.#fileName()}
+      <p class="list-count" role="status">${this.#count()}</p>
       <div class="list-tools">
         ${this.isEmpty ? this.#picker() : linkButton(t("list.link"), () => this.openTable(), { id: "list-link" })}${shortcut}
       </div>
@@ -88,6 +95,8 @@ export class ListField extends UnsentList {
   }
 
   #count() {
+    if (this.isChecking || this.#isOpeningFile) return html`<strong>${t("list.checking")}</strong>`;
+    if (this.isEmpty) return nothing;
     const { result } = this;
     const facts = sentences([sharingSentence(result), leftOutSentences(result), openSentence(result)]);
     return html`<strong>${countSentence(result)}</strong> <span class="soft">${facts}</span>`;
@@ -101,10 +110,18 @@ export class ListField extends UnsentList {
       this.fill(value);
       this.desk.page.update();
     };
+    /** @param {ClipboardEvent & {target: HTMLTextAreaElement}} event */
+    const onPaste = (event) => {
+      const text = event.clipboardData?.getData("text/plain") ?? "";
+      if (text.length <= MAX_EDITABLE_LENGTH) return;
+      event.preventDefault();
+      const { value, selectionStart, selectionEnd } = event.target;
+      return this.paste(value.slice(0, selectionStart) + text + value.slice(selectionEnd));
+    };
     return html`<label class="label" for="roll">${label}</label>
       <p class="hint" id="roll-hint">${hint}</p>
       <textarea class="input" id="roll" aria-describedby="roll-hint${error ? " roll-error" : ""}" spellcheck="false"
-        aria-invalid=${error ? "true" : nothing} .value=${this.text} @input=${onInput}></textarea>
+        aria-invalid=${error ? "true" : nothing} .value=${this.text} @input=${onInput} @paste=${onPaste}></textarea>
       ${error ? html`<p class="error" id="roll-error">${error}</p>` : nothing}`;
   }
 
@@ -114,7 +131,7 @@ export class ListField extends UnsentList {
       this.#returnTo("roll");
     };
     return html`<span class="label">${t("simple.voters")}</span>
-      <p class="opened"><span tabindex="-1" id="opened">${asWritten(this.kept.file)}</span> ${linkButton(t("voters.other"), clear)}</p>`;
+      <p class="opened"><span tabindex="-1" id="opened">${this.kept.file ? asWritten(this.kept.file) : t("list.pasted")}</span> ${linkButton(t("voters.other"), clear)}</p>`;
   }
 
   #picker() {
@@ -125,7 +142,9 @@ export class ListField extends UnsentList {
 
   /** @param {File | undefined} file */
   async #openFile(file) {
-    if (!file || !(await this.desk.try(() => this.open(file)))) return;
+    if (!file || this.desk.busy) return;
+    this.#isOpeningFile = true;
+    if (!(await this.desk.try(() => this.open(file).finally(() => (this.#isOpeningFile = false))))) return;
     if (this.needsLook) this.openTable();
     else document.getElementById("opened")?.focus();
   }

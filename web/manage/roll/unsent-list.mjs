@@ -1,12 +1,14 @@
 // @ts-check
 // A list of voters before it is sent: its text or file, the organiser's choices, and the voters that these make.
 
+import { turns } from "../../lib/client/turns.mjs";
 import { groupsCountedApart } from "../../lib/counting/conditions.mjs";
-import { checkList } from "../../lists/checking/check.mjs";
+import { checkInSteps, checkList, hasGridOf } from "../../lists/checking/check.mjs";
 import { answersAfterEdit, hasAny } from "../../lists/checking/editing.mjs";
+import { readGrid } from "../../lists/checking/grid.mjs";
 import { withUse } from "../../lists/checking/uses.mjs";
-import { sourceOf } from "../../lists/roll.mjs";
 import { Unclear } from "../../lists/sheet.mjs";
+import { sourceOf } from "../../lists/source.mjs";
 import { keepList, keptFile, keptList } from "../draft/keep.mjs";
 
 /**
@@ -18,7 +20,7 @@ import { keepList, keptFile, keptList } from "../draft/keep.mjs";
 
 /**
  * @typedef {object} Kept
- * @property {import("../../lists/roll.mjs").Source | Unclear} source
+ * @property {import("../../lists/source.mjs").Source | Unclear} source
  * @property {string} file Its name, or "" for a pasted text.
  * @property {string} [digest] Of the file, to know it again after a reload.
  * @property {Choices} choices
@@ -27,11 +29,25 @@ import { keepList, keptFile, keptList } from "../draft/keep.mjs";
  * @property {string} [refusal] Why the nodes did not take it.
  */
 
-/** @type {Kept} */
-const EMPTY = { source: "", file: "", choices: {} };
+/** A shorter list is checked at once, because a notice would only flicker. */
+const LONG_TEXT = 200_000;
+const LONG_SHEET = 4000;
+/** Browsers take seconds to lay out a field with a longer text, so that is shown like a file. */
+export const MAX_EDITABLE_LENGTH = 1_000_000;
+/** Lets the page say that it is working before the work begins. */
+const DRAWING_MS = 30;
 
-/** So that each further screen need not read a long list again. @type {WeakMap<Kept, CheckedList["stages"]>} */
-const stagesOf = new WeakMap();
+/**
+ * So that each further screen need not check a long list again.
+ * @type {WeakMap<Choices, {setting: string, result: CheckedList}>}
+ */
+const lastChecks = new WeakMap();
+
+/** @param {Kept["source"]} source */
+function isLong(source) {
+  if (source instanceof Map) return [...source.values()].some(({ rows }) => rows.length > LONG_SHEET);
+  return !(source instanceof Unclear) && source.length > LONG_TEXT;
+}
 
 /** @param {CheckedList["grid"]} grid */
 const headingsOf = ({ columns }) => JSON.stringify(columns.map(({ heading }) => heading));
@@ -39,6 +55,8 @@ const headingsOf = ({ columns }) => JSON.stringify(columns.map(({ heading }) => 
 export class UnsentList {
   /** @type {string[]} */
   #rollGroups = [];
+  /** The check of a long list that is under way. @type {{steps: ReturnType<typeof checkInSteps>, end: Promise<void>} | null} */
+  #running = null;
 
   /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk, election = desk.election) {
@@ -46,18 +64,42 @@ export class UnsentList {
     this.election = election;
     const kept = keptList(this.election.id);
     /** @type {Kept} */
-    this.kept = kept?.choices ? kept : { ...EMPTY, source: kept?.source ?? "" };
-    this.result = this.#check(stagesOf.get(this.kept));
+    this.kept = kept?.choices ? kept : { source: kept?.source ?? "", file: "", choices: {} };
+    /** Out of date while `isChecking`. @type {CheckedList} */
+    this.result = this.#knownResult() ?? this.#remember(checkList(...this.#inputs()));
   }
 
-  /** Who can be sent: nobody while a question is open. */
+  get isChecking() {
+    return this.#running !== null;
+  }
+
+  /** Whether even the rows and columns of `result` are out of date. */
+  get isReading() {
+    return this.isChecking && !hasGridOf(this.result.stages, this.kept.source, this.kept.choices);
+  }
+
+  /** Waits until `result` follows from all choices. */
+  async checked() {
+    while (this.#running) await this.#running.end;
+  }
+
+  /** Who can be sent: nobody while a question is open, or the list is being checked. */
   get voters() {
-    return this.result.isSettled ? this.result.voters : [];
+    return this.result.isSettled && !this.isChecking ? this.result.voters : [];
+  }
+
+  /** What each column is, including choices that are still being checked. */
+  get uses() {
+    return { ...this.result.uses, ...this.kept.choices.columns };
   }
 
   /** "" for a file. */
   get text() {
     return this.kept.file ? "" : String(this.kept.source);
+  }
+
+  get isEditable() {
+    return !this.kept.file && this.text.length <= MAX_EDITABLE_LENGTH;
   }
 
   get isEmpty() {
@@ -71,38 +113,81 @@ export class UnsentList {
 
   /** Whether the table must be seen before anything is sent. */
   get needsLook() {
-    const { isClean, isSettled, voters } = this.result;
+    const { isClean } = this.result;
     const { isConfirmed, refusal, hasLostChoices } = this.kept;
     const isAccepted = isConfirmed || (isClean && !hasLostChoices);
-    return !this.isEmpty && (!isSettled || !voters.length || Boolean(refusal) || !isAccepted);
+    return !this.isEmpty && (!this.voters.length || Boolean(refusal) || !isAccepted);
   }
 
   /** Whether it is pasted text with addresses, to which a line can be added. */
   get isAppendable() {
-    return Boolean(this.text) && this.result.counts.byMail > 0;
+    return Boolean(this.text) && !this.isChecking && this.result.counts.byMail > 0;
   }
 
   /** Follows a change of the way to sign in, and reads a column that has the roll's groups as groups. @param {string[]} rollGroups */
   follow(rollGroups) {
     this.election = this.desk.election;
     this.#rollGroups = rollGroups.filter(Boolean);
-    this.result = this.#check(this.result.stages);
+    this.#check();
   }
 
-  /** @param {CheckedList["stages"] | undefined} stages @returns {CheckedList} */
-  #check(stages) {
+  #setting() {
     const { questions = [], way } = this.election;
     const askedGroups = questions.flatMap((question) => [...(question.groups ?? []), ...groupsCountedApart(question)]);
-    const setting = { groups: [...askedGroups, ...this.#rollGroups], needsAddresses: way !== "code" };
-    return checkList(this.kept.source, this.kept.choices, setting, stages);
+    return { groups: [...askedGroups, ...this.#rollGroups], needsAddresses: way !== "code" };
+  }
+
+  /** @returns {Parameters<typeof checkInSteps>} */
+  #inputs() {
+    const { source, choices } = this.kept;
+    const earlier = this.result ?? lastChecks.get(choices)?.result;
+    return [source, choices, this.#setting(), earlier?.stages];
+  }
+
+  #knownResult() {
+    const { setting, result } = lastChecks.get(this.kept.choices) ?? {};
+    const isCurrent = setting === JSON.stringify(this.#setting()) && result?.stages.source === this.kept.source;
+    return isCurrent ? result : undefined;
+  }
+
+  /** @param {CheckedList} result */
+  #remember(result) {
+    lastChecks.set(this.kept.choices, { setting: JSON.stringify(this.#setting()), result });
+    return result;
+  }
+
+  /** Brings `result` up to date, or begins to if the list is long. An earlier check is abandoned. */
+  #check() {
+    const knownResult = this.#knownResult();
+    if (knownResult || !isLong(this.kept.source)) {
+      this.result = knownResult ?? this.#remember(checkList(...this.#inputs()));
+      this.#running = null;
+      return;
+    }
+    const steps = checkInSteps(...this.#inputs());
+    this.#running = { steps, end: this.#takeSteps(steps) };
+  }
+
+  /** @param {ReturnType<typeof checkInSteps>} steps */
+  async #takeSteps(steps) {
+    await new Promise((resolve) => setTimeout(resolve, DRAWING_MS));
+    const turn = turns();
+    while (this.#running?.steps === steps) {
+      const { done, value } = steps.next();
+      if (done) {
+        this.result = this.#remember(value);
+        this.#running = null;
+        return this.desk.page.update();
+      }
+      await turn();
+    }
   }
 
   /** @param {Kept} kept */
   #keep(kept) {
     const isChanged = kept.source !== this.kept.source || kept.choices !== this.kept.choices;
     this.kept = kept;
-    if (isChanged) this.result = this.#check(this.result.stages);
-    stagesOf.set(kept, this.result.stages);
+    if (isChanged) this.#check();
     keepList(this.election.id, kept);
   }
 
@@ -131,11 +216,17 @@ export class UnsentList {
 
   /** @param {[number: number, use: Use][]} changes */
   chooseUses(changes) {
-    const { uses, markColumn } = this.result;
+    const { uses } = this;
     const { columns: earlier = {}, ticks } = this.kept.choices;
     const columns = changes.reduce((chosen, [number, use]) => withUse(uses, chosen, number, use), earlier);
-    const keepsMarks = changes.every(([number, use]) => use !== "eligible" && number !== markColumn?.number);
+    const keepsMarks = changes.every(([number, use]) => use !== "eligible" && uses[number] !== "eligible");
     this.choose(keepsMarks ? { columns } : { columns, values: {}, ticks: { ...ticks, values: {} } });
+  }
+
+  /** Ticks or unticks values under "May vote". From then on, those without a tick give no vote. @param {Record<string, boolean>} change */
+  chooseValues(change = {}) {
+    const ticks = [...(this.result.values ?? [])].map(([key, { givesVote }]) => [key, givesVote === true]);
+    this.choose({ values: { ...Object.fromEntries(ticks), ...this.kept.choices.values, ...change } });
   }
 
   /** Settles all rows of a cause, which ends their exceptions. @param {Cause} cause @param {Answer} answer */
@@ -156,11 +247,10 @@ export class UnsentList {
     const { choices, hasLostChoices } = this.kept;
     const { columns, decimal, values, headingLine, isEveryAddress } = choices;
     const layout = { columns, decimal, values, headingLine, isEveryAddress };
-    const before = this.result.grid;
     const edited = { source: text, file: "", hasLostChoices };
-    this.#keep({ ...edited, choices: layout });
-    const after = this.result.grid;
-    if (!hasAny(choices)) return;
+    if (!hasAny(choices)) return this.#keep({ ...edited, choices: {} });
+    const before = this.isReading ? readGrid(this.text, choices) : this.result.grid;
+    const after = readGrid(text, layout);
     if (headingsOf(before) !== headingsOf(after)) return this.#keep({ ...edited, choices: {}, hasLostChoices: true });
     const { answers, hasLoss } = answersAfterEdit(choices, before, after);
     this.#keep({ ...edited, choices: { ...layout, ...answers }, hasLostChoices: hasLostChoices || hasLoss });
@@ -190,5 +280,6 @@ export class UnsentList {
       throw error;
     });
     this.#keep({ source, file: file.name, digest, choices: earlier?.digest === digest ? earlier.choices : {} });
+    await this.checked();
   }
 }

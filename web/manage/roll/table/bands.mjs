@@ -84,7 +84,8 @@ export function problemBand(list, { cause, outcomes, answer }, rows) {
 
 /** Asks which column has a use that the reader could not place. @param {UnsentList} list @param {CheckedList["doubts"][number]} doubt @param {number} place */
 export function doubtBand(list, { use, why, columns, isOpen }, place) {
-  const { uses, grid } = list.result;
+  const { uses } = list;
+  const { grid } = list.result;
   const id = `doubt-${place}`;
   /** @param {number} [chosenNumber] */
   const choose = (chosenNumber) =>
@@ -133,23 +134,19 @@ export function decimalBand(list) {
 /** Lists the values under "May vote". Once one is ticked or unticked, those without a tick give no vote. @param {UnsentList} list */
 export function valuesBand(list) {
   const { values, markColumn, outcomes } = list.result;
-  if (!values || !markColumn) return nothing;
-  /** @param {Record<string, boolean>} change */
-  const choose = (change = {}) => {
-    const ticks = Object.fromEntries([...values].map(([key, { givesVote }]) => [key, givesVote === true]));
-    list.choose({ values: { ...ticks, ...change } });
-  };
+  if (!values || !markColumn || list.uses[markColumn.number] !== "eligible") return nothing;
   const options = [...values.values()].slice(0, MAX_VALUES).map((value) => {
     const label = html`${valueName(value)} <span class="soft">(${value.count})</span>`;
-    const onChange = (/** @type {boolean} */ isChecked) => choose({ [value.key]: isChecked });
-    return tick("checkbox", "list-values", { label, isChecked: value.givesVote === true, onChange });
+    const onChange = (/** @type {boolean} */ isChecked) => list.chooseValues({ [value.key]: isChecked });
+    const givesVote = list.kept.choices.values?.[value.key] ?? value.givesVote;
+    return tick("checkbox", "list-values", { label, isChecked: givesVote === true, onChange });
   });
   const rows = outcomes.filter(({ cause, kind }) => cause === "values" && kind !== "voter");
   const isOpen = rows.some(({ kind }) => kind === "undecided");
   if (values.size > MAX_VALUES)
     options.push(html`<span class="soft">${t("voters.rest", { count: values.size - MAX_VALUES })}</span>`);
   if (isOpen && [...values.values()].some(({ givesVote }) => givesVote))
-    options.push(linkButton(t("list.values.only"), () => choose()));
+    options.push(linkButton(t("list.values.only"), () => list.chooseValues()));
   const title = t("list.values", { name: columnName(markColumn) });
   return band(list, {
     id: "values",

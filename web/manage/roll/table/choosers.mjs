@@ -23,7 +23,8 @@ export const tableHead = (list) => html`<thead><tr>
 
 /** @param {UnsentList} list @param {Column} column */
 function chooser(list, column) {
-  const { uses, doubts, postalColumns } = list.result;
+  const { uses } = list;
+  const { doubts, postalColumns } = list.result;
   const { number, hidden, example } = column;
   const name = columnName(column);
   const isDoubtful = doubts.some(({ isOpen, columns }) => isOpen && columns.includes(column));

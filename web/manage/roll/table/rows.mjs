@@ -74,7 +74,7 @@ export class Rows {
       });
     const range = t("list.page", { first: page * PAGE + 1, last: page * PAGE + rows.length, count });
     const links = isFolded
-      ? link(t("list.all", { count: rowCount(outcomes) }), 0)
+      ? link(t("list.all", { count: part === "all" ? this.list.result.grid.rows.length : rowCount(outcomes) }), 0)
       : html`<span class="soft">${range}</span> ${page > 0 ? link(t("list.page.previous"), page - 1) : nothing}
           ${page < lastPage ? link(t("list.page.next"), page + 1) : nothing}`;
     return html`${rows.map((outcome) => this.#row(part, outcome, isFolded))}
@@ -100,7 +100,8 @@ export class Rows {
       name: entry.name || entry.written || entry.number,
       status,
     });
-    const option = { label: status, isChecked: kind === "voter", onChange };
+    const newTick = this.list.isChecking ? this.list.kept.choices.ticks?.[outcome.cause]?.[entry.id] : undefined;
+    const option = { label: status, isChecked: newTick ?? kind === "voter", onChange };
     return html`<tr class="is-${kind} ${isSample ? "sample" : ""}">
       <th scope="row" class="row-number">${entry.row.line}</th>${cells}
       <td class="outcome">${tick("checkbox", "list-row", option, { label, isDisabled: !canVote(entry) })}${this.#storedAs(outcome)}</td>

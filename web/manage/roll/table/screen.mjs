@@ -3,7 +3,7 @@
 
 import { CAUSES } from "../../../lists/checking/outcomes.mjs";
 import { searchFor } from "../../../lists/members.mjs";
-import { MOST_WEIGHTS } from "../../../lists/roll.mjs";
+import { MOST_WEIGHTS } from "../../../lists/weights.mjs";
 import { button, notice } from "../../../ui/components.mjs";
 import { actionBar, linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
@@ -49,12 +49,12 @@ export class ListTable {
     return html`<div class="list-check wide">
       <div class="list-title">
         <h1>${t("list.title")}</h1>
-        ${grid.topRows.length || grid.sheet ? html`<p class="soft">${layoutSentence(list)} ${change}</p>` : nothing}
+        ${(grid.topRows.length || grid.sheet) && !list.isReading ? html`<p class="soft">${layoutSentence(list)} ${change}</p>` : nothing}
       </div>
       ${list.kept.refusal ? notice({ kind: "bad", title: t("list.refused"), text: list.kept.refusal }) : nothing}
       ${desk.problems()} ${ways.note} ${layoutFields(list, this.#showsLayout)}
-      ${hasTooManyWeights ? notice({ kind: "bad", text: tooMany }) : nothing}
-      ${grid.rows.length ? this.#table() : nothing} ${this.#bar(ways)}
+      ${hasTooManyWeights && !list.isChecking ? notice({ kind: "bad", text: tooMany }) : nothing}
+      ${grid.rows.length && !list.isReading ? this.#table() : nothing} ${this.#bar(ways)}
     </div>`;
   }
 
@@ -66,7 +66,8 @@ export class ListTable {
       const problem = cause !== "values" && problems.find((candidate) => candidate.cause === cause);
       return problem ? problemBand(list, problem, rows.view(cause, problem.outcomes, FIRST_PROBLEM_ROWS)) : nothing;
     });
-    return html`<div class="list-table" role="region" aria-label=${t("list.table")} tabindex="0"><table>
+    return html`<div class="list-table" role="region" aria-label=${t("list.table")} tabindex="0"
+      aria-busy=${list.isChecking ? "true" : nothing}><table>
       ${tableHead(list)}
       <tbody id="list-all">${this.#searchField()}${rows.view("all", this.#matches(), FIRST_ROWS)}</tbody>
       ${doubts.map((doubt, place) => doubtBand(list, doubt, place))} ${decimalBand(list)} ${valuesBand(list)} ${bands}
@@ -98,10 +99,11 @@ export class ListTable {
   /** @param {Ways} ways */
   #bar({ label, onContinue, onLeave }) {
     const { desk, list } = this;
-    const { result } = list;
-    const facts = sentences([votersSentences(result, desk.mails), leftOutSentences(result)]);
-    const open = openSentence(result);
+    const { result, isChecking } = list;
+    const facts = !isChecking && sentences([votersSentences(result, desk.mails), leftOutSentences(result)]);
+    const open = !isChecking && openSentence(result);
     const goOn = () => {
+      if (isChecking) return;
       if (!result.isSettled) return this.#showOpenQuestion();
       if (!result.voters.length) return desk.refuse("", t("list.nobody"));
       desk.problem = null;
@@ -109,14 +111,18 @@ export class ListTable {
       return onContinue();
     };
     return actionBar({
-      title: countSentence(result),
+      title: isChecking ? t("list.checking") : countSentence(result),
       text:
         facts || open
           ? html`<span class="facts">${facts}</span> ${open ? linkButton(open, () => this.#showOpenQuestion()) : nothing}`
           : "",
       actions: [
-        button(t(list.kept.file ? "voters.other" : "list.edit"), { onClick: onLeave }),
-        button((list.voters.length && label) || t("list.continue"), { kind: "main", busy: desk.busy, onClick: goOn }),
+        button(t(list.isEditable ? "list.edit" : "voters.other"), { onClick: onLeave }),
+        button((list.voters.length && label) || t("list.continue"), {
+          kind: "main",
+          busy: desk.busy || isChecking,
+          onClick: goOn,
+        }),
       ],
     });
   }

@@ -1,0 +1,69 @@
+// @ts-check
+// Finds the rows of a list of voters in a pasted text, a text file or a workbook.
+
+import { fit, hasAt, hasHeadings, hasMembers } from "./columns.mjs";
+import { count } from "./members.mjs";
+import { hasField, unwrapped } from "./recipients.mjs";
+import { decode, isWorkbook, textRows, Unclear, worksheets } from "./sheet.mjs";
+
+/**
+ * @typedef {import("./columns.mjs").Chosen} Chosen
+ * @typedef {import("./sheet.mjs").Worksheet} Worksheet
+ * @typedef {Worksheet & {isFromMail?: boolean}} Sheet `isFromMail`: it began with a word such as "To:".
+ * @typedef {string | Uint8Array | Map<string, Worksheet>} Source Pasted text, the bytes of a text file, or a workbook.
+ */
+
+const OLD_ENCODING = "windows-1252";
+
+/** Unpacks a workbook, and leaves any other file as it is. Throws Unclear. @param {Uint8Array} bytes @returns {Promise<Source>} */
+export const sourceOf = async (bytes) => (isWorkbook(bytes) ? worksheets(bytes) : bytes);
+
+/**
+ * Returns the rows of the list, and notes in `reading` which sheet and encoding it took. Throws Unclear.
+ * @param {{sheet: string, assumed: string}} reading @param {Source} source @param {Chosen} chosen @returns {Sheet}
+ */
+export function sheetOf(reading, source, chosen) {
+  if (typeof source === "string") return textSheet(source);
+  if (source instanceof Map) {
+    reading.sheet = chosen.sheet || chooseSheet(source);
+    return source.get(reading.sheet) ?? { rows: [] };
+  }
+  try {
+    return textSheet(decode(source, chosen.encoding));
+  } catch (error) {
+    if (!(error instanceof Unclear) || error.what !== "encoding" || chosen.encoding) throw error;
+    reading.assumed = OLD_ENCODING;
+    return textSheet(new TextDecoder(OLD_ENCODING).decode(source));
+  }
+}
+
+/** @param {string} text @returns {Sheet} */
+function textSheet(text) {
+  const rows = textRows(text, fit);
+  if (hasHeadings(rows)) return { rows };
+  const plain = unwrapped(text);
+  return { rows: plain === text ? rows : textRows(plain, fit), isFromMail: hasField(rows[0]?.text ?? "") };
+}
+
+/**
+ * The only sheet that may be the list: it names voters, or is a table that is longer than all that do. A hidden one
+ * must be chosen. Throws Unclear.
+ * @param {Map<string, Worksheet>} sheets
+ */
+function chooseSheet(sheets) {
+  const all = [...sheets].map(([name, sheet]) => ({ name, ...sheet }));
+  const naming = all.filter(({ rows }) => rows.some(hasAt) || hasMembers(rows));
+  const longest = naming.length ? Math.max(...naming.map(({ rows }) => rows.length)) : Infinity;
+  const fitting = all.filter(
+    (sheet) => naming.includes(sheet) || count(sheet.rows, ({ cells }) => count(cells, Boolean) > 1) > longest,
+  );
+  const shown = fitting.filter(({ isHidden }) => !isHidden).map(({ name }) => name);
+  if (shown.length > 1) throw new Unclear("sheet", shown);
+  if (fitting.length && !shown.length)
+    throw new Unclear(
+      "sheet",
+      fitting.map(({ name }) => name),
+      "hidden",
+    );
+  return shown[0] ?? all.find(({ isHidden }) => !isHidden)?.name ?? "";
+}
