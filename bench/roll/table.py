@@ -57,7 +57,7 @@ async def time_table(chromium: Browser, page: Page, file: Path, rows: int) -> Ro
         "tick a value": (page.locator("#list-values input").first.click, payers),
         "untick a row": (page.locator("#list-all .outcome input").first.click, payers - 1),
     }
-    figures = {}
+    figures: Row = {}
     for name, (action, voters) in steps.items():
         seconds = await time_step(chromium, page, action, voters)
         figures |= {f"{name}, s": sum(seconds), f"{name}, longest task, s": max(seconds)}
