@@ -239,7 +239,8 @@ class VoteWriter:
     def _reasons(self, vote: VoteRecord, number: int, count: DecidingCount) -> list[ResultStatement]:
         """Returns what follows the verdict, without a mere mention of a lot or ruling that is told in full."""
         _, *reasons = only(statements_of(vote.results, number), "decision", "next")
-        is_told = {"decision.by_lot": bool(count.decisive_lots), "decision.by_ruling": any(self.rulings(vote, number))}
+        has_ruling_beside = self._is_told_once(vote, number) and any(self.rulings(vote, number))
+        is_told = {"decision.by_lot": bool(count.decisive_lots), "decision.by_ruling": has_ruling_beside}
         return [reason for reason in reasons if not is_told.get(reason.key)]
 
     def rulings(self, vote: VoteRecord, number: int) -> Iterator[Block]:

@@ -99,9 +99,9 @@ class House:
             [minutes] = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
             await golden.compare_page("homeowners", page)
             await expect(page.locator(".minutes")).to_contain_text("Quorum reached: 62 voted (needed: 56).")
-        assert (
-            "of all eligible shares were in favour. More than half was needed." in minutes and f"Yes {yes} " in minutes
-        )
+            majority = "of all eligible shares were in favour. More than half was needed."
+            await expect(page.locator(".minutes")).to_contain_text(majority)
+        assert f"Yes {yes} " in minutes
 
 
 async def test_the_new_roof(stage: Stage) -> None:

@@ -180,9 +180,10 @@ class Union:
         await expect(page.locator(".winner")).to_contain_text(verdicts)
         elected = await page.locator(".winner").nth(1).inner_text()
         assert [name for name in EXECUTIVE if name in elected] == EXECUTIVE[:7]
-        minutes = " ".join(await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf"))
+        await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
         await golden.compare_page(minutes_name("union"), page, tied="Dana Emil Fay")
-        assert f"Only for Docks: 8 of {len(range(0, SIZE, len(BRANCHES))):,} took part." in minutes
+        turnout = f"Only for Docks: 8 of {len(range(0, SIZE, len(BRANCHES))):,} took part."
+        await expect(page.locator(".minutes")).to_contain_text(turnout)
         await press(page, "Prepare a second round")
         await says(page, SECOND_TITLE, "In this round")
         await console.review(page)
