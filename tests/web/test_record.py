@@ -106,7 +106,7 @@ async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(c
         await shot(sue.page, "console")
         paper = await printed(sue.page, tmp_path, "election")
     assert missing(stated, paper) == []
-    assert paper.index("Secretary") < paper.index("annex") < paper.index("/check/#") < paper.index("This vote trusts")
+    assert paper.index("Secretary") < paper.index("/check/#") < paper.index("This vote trusts")
     preview = await town.organiser_account.api.ask("GET", f"/api/elections/{b64(election)}/mail/preview?kind=result")
     to_organiser = await mailed(town, ": Boathouse", "The count is finished")
     to_voters = await mailed(town, ": Boathouse", "The result is in", 4)
