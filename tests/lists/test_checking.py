@@ -282,3 +282,10 @@ def test_an_earlier_result_changes_nothing_but_the_time() -> None:
         }}
         console.log(true);
     """) == [True]
+
+
+@pytest.mark.parametrize(("second", "cause"), [("Mia Lee", "sameAddress"), ("Max Lee", "sameName")])
+def test_an_unticked_row_stays_out_when_the_row_that_it_repeated_is_unticked_too(second, cause):
+    text = f"Name,Email\nMax Lee,{A}\n{second},{A}\nBo Holt,{B}"
+    _, result = check(text, {"ticks": {cause: {"3": False}, "plain": {"2": False}}})
+    assert kinds(result) == ["out", "out", "voter"]

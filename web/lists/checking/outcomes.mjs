@@ -145,8 +145,16 @@ class Decider {
     if (!canVote(entry)) return outcome;
     if (this.#tick("plain", entry) === false) return this.#note(outcome, "plain");
     if (mayRepeat) this.#compare(outcome);
-    else admit(outcome);
+    else this.#admitUnlessUnticked(outcome);
     return outcome;
+  }
+
+  /** Returns the row's voter. An unticked row has none, even if the cause of that tick has gone. @param {Outcome} outcome */
+  #admitUnlessUnticked(outcome) {
+    const isUnticked = Object.values(this.choices.ticks ?? {}).some((ticks) => ticks[outcome.entry.id] === false);
+    if (!isUnticked) return admit(outcome);
+    this.#note(outcome, "plain");
+    return null;
   }
 
   /** @param {Cause} cause @param {Entry} entry */
@@ -180,7 +188,8 @@ class Decider {
       if (outcome.kind !== "undecided" && !isUnticked) this.#merge(outcome, repeat.voter);
       return;
     }
-    const member = admit(outcome);
+    const member = this.#admitUnlessUnticked(outcome);
+    if (!member) return;
     this.comparedVoters.push(member);
     this.#earlier.add({ entry, outcome, member, shares: [entry.share] });
     if (repeat?.cause === "groups") this.groupBallots.add(repeat.voter.member).add(member);

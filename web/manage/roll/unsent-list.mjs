@@ -235,10 +235,11 @@ export class UnsentList {
     this.choose({ answers: { ...answers, [cause]: answer }, ticks: { ...ticks, [cause]: {} } });
   }
 
-  /** @param {Outcome} outcome @param {boolean} isTicked */
+  /** Ticks or unticks a row, which replaces any earlier unticking of it. @param {Outcome} outcome @param {boolean} isTicked */
   tick({ cause, entry }, isTicked) {
-    const { ticks } = this.kept.choices;
-    this.choose({ ticks: { ...ticks, [cause]: { ...ticks?.[cause], [entry.id]: isTicked } } });
+    const ticks = structuredClone(this.kept.choices.ticks ?? {});
+    for (const rows of Object.values(ticks)) if (rows[entry.id] === false) delete rows[entry.id];
+    this.choose({ ticks: { ...ticks, [cause]: { ...ticks[cause], [entry.id]: isTicked } } });
   }
 
   /** Takes another text. The choices hold as far as their columns and rows are still there. @param {string} text */
