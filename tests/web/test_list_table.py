@@ -3,7 +3,8 @@
 import pytest
 from playwright.async_api import Route, expect
 
-from ballot.ledger.format.base64url import unb64
+from ballot.ledger.format.base64url import b64, unb64
+from ballot.voting.definitions.question import Question
 from tests.stories.console import election_on, open_vote
 from tests.stories.people import look, press, says
 from tests.support.lists import ROLLS
@@ -103,3 +104,25 @@ async def test_a_refusal_leads_back_to_the_table_and_opens_nothing(console: Cons
         await look(page, "list-compared")
         election = election_on(page)
     assert (await console.town.organiser.election(unb64(election)))["status"] == "draft"
+
+
+async def test_a_list_that_is_not_stored_is_named_in_the_review_and_invites_nobody_unasked(console):
+    organiser = console.town.organiser
+    election = await organiser.draft("Stale list", [Question("Hens?", "motion", ["Yes", "No"], 1)], late_voters=True)
+    await organiser.upload_roll(election, ["ann@stale.example"])
+    async with console.at(f"{b64(election)}/voters") as sue:
+        page = sue.page
+        await press(page, "Add a list, or replace the roll")
+        await page.fill("#roll", "ann@stale.example\nbo@stale.example")
+        await sue.show(f"{b64(election)}/review")
+        await says(page, "Your list is not all on the roll yet.")
+        await look(page, "review-unsent-list")
+        await sue.show(f"{b64(election)}/voters")
+        await says(page, "Put 1 voter on the roll")
+        await organiser.open(election)
+        await press(page, "Put 1 voter on the roll")
+        await says(page, "This vote is no longer a draft")
+        await look(page, "list-after-opening")
+        assert len(await stored_voters(console, b64(election))) == 1
+        await press(page, "Put 1 voter on the roll")
+        await says(page, "1 voter was added")

@@ -91,6 +91,8 @@ export class Screen extends Component {
       // Leaving the screen would hide what went wrong with the opening.
       if (this.#isOpened) return desk.problem || desk.redirect("live");
       const isChanged = election.version > desk.election.version;
+      if (election.roll_size !== desk.election.roll_size && this.sending instanceof Opening)
+        this.sending.forecast.load().then(() => desk.page.update());
       desk.take(election);
       this.#isChanged ||= isChanged;
       if (isChanged) desk.try(() => this.#read());

@@ -9,6 +9,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { MissingCodes } from "../codes/missing.mjs";
 import { aboutLetters } from "../codes/notes.mjs";
 import { Component } from "../component.mjs";
+import { hasBegunSending, keptFile, keptList } from "../draft/keep.mjs";
 import { holdsTheOnlyKey, trusteesWithoutKey } from "../next.mjs";
 import { departuresNotice } from "../nominations/departures.mjs";
 import { WeightClasses } from "../roll/weight-classes.mjs";
@@ -27,9 +28,18 @@ export class Warnings extends Component {
 
   view() {
     const { election, trusteeKeys } = this.desk;
-    return html`${roundChangeNotices(election)} ${departuresNotice(this.#nominations)} ${this.codeless.view()} ${this.classes.warnings()}
+    return html`${this.#unsentList()} ${roundChangeNotices(election)}
+      ${departuresNotice(this.#nominations)} ${this.codeless.view()} ${this.classes.warnings()}
       ${trusteeKeys.waiting(election)} ${trusteeKeys.comparison(election)} ${this.#keysNeeded()}
       ${election.organiser_key ? notice({ title: t("stage.letters"), text: aboutLetters(election) }) : nothing}`;
+  }
+
+  /** Warns of a list that was pasted or opened under "Voters", and that sending would leave out. */
+  #unsentList() {
+    const { id, roll_size: size } = this.desk.election;
+    if (!size || hasBegunSending(id) || !(keptList(id) || keptFile(id))) return nothing;
+    const text = html`${t("summary.list")} <a href=${this.desk.addressOf("voters")}>${t("open.to.voters")}</a>`;
+    return notice({ kind: "warn", text });
   }
 
   /** Says how many keys the count needs, and warns if one lost key or passphrase would make the count impossible. */

@@ -7,7 +7,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { ListField } from "./list-field.mjs";
 import { RollComparison } from "./roll-comparison.mjs";
-import { changeRoll, isAboutVoters, nothingSent } from "./roll-sending.mjs";
+import { changeRoll, isAboutVoters, nothingSent, requireStillDraft } from "./roll-sending.mjs";
 import { leftOutSentences, sentences } from "./table/words.mjs";
 
 const MAX_VOTERS = 1_000_000;
@@ -72,9 +72,11 @@ export class ListUpload {
     const { desk, list } = this;
     const { done, count } = this.#sent;
     if (this.#isSending) return progress({ label: t("voters.sending", { done, count }), value: done, max: count });
+    const mayInvite = desk.mails && !desk.meeting && desk.election.status !== "draft";
+    const hint = t(mayInvite ? "voters.hint.late" : "voters.hint");
     return html`${desk.mails ? nothing : html`<p>${t("codes.local")}</p>`}
       <section class="card">
-        ${list.view({ label: t(desk.mails ? "voters.paste" : "codes.paste"), hint: t("voters.hint") })}
+        ${list.view({ label: t(desk.mails ? "voters.paste" : "codes.paste"), hint })}
         ${list.isEmpty ? nothing : this.#nextStep()}
       </section>`;
   }
@@ -130,6 +132,7 @@ export class ListUpload {
     list.closeTable();
     await desk.try(async () => {
       try {
+        await requireStillDraft(desk);
         await changeRoll(desk, changes, sent);
       } catch (error) {
         await this.onChanged().catch(() => {}); // Without a connection, the same button can be pressed again.

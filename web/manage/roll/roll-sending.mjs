@@ -151,6 +151,12 @@ export async function changeRoll(desk, { version, add, change, remove }, sent) {
   else if (add.some(({ email }) => email)) sent.isInvited = await areInvited(desk);
 }
 
+/** Throws Stopped if the page shows a draft that has opened meanwhile, since a change may then send mail. @param {Desk} desk */
+export async function requireStillDraft({ election, meeting, path }) {
+  if (meeting || election.status !== "draft") return;
+  if ((await api.get(path)).status !== "draft") throw new Stopped(t("voters.opened"));
+}
+
 /** Throws Stopped if somebody is on the roll after all, as after an answer that was lost. @param {Desk} desk */
 async function emptyRollVersion(desk) {
   const { version, voters } = await api.get(`${desk.path}/roll?limit=1`);
