@@ -188,9 +188,10 @@ export class Screen {
   /** A Yes/No vote puts a colon and its own question after the text, so the text loses its question marks. */
   #openReview() {
     const { desk } = this;
-    for (const contest of desk.draft.contests.filter(facesYesOrNo))
+    for (const contest of desk.draft.contests.filter(facesYesOrNo)) {
       contest.text = contest.text.replace(/^\s*¿?(.*\S)\s*[?？؟]\s*$/, "$1");
-    desk.type({});
+      desk.typed();
+    }
     desk.go("review");
   }
 }
