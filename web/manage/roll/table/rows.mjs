@@ -104,7 +104,7 @@ export class Rows {
     const option = { label: status, isChecked: newTick ?? kind === "voter", onChange };
     return html`<tr class="is-${kind} ${isSample ? "sample" : ""}">
       <th scope="row" class="row-number">${entry.row.line}</th>${cells}
-      <td class="outcome" data-heading=${t("list.gets")}>${tick("checkbox", "list-row", option, { label, isDisabled: !canVote(entry) })}${this.#storedAs(outcome)}</td>
+      <td class="outcome" data-hint=${canVote(entry) ? t("list.gets.hint") : nothing}>${tick("checkbox", "list-row", option, { label, isDisabled: !canVote(entry) })}${this.#storedAs(outcome)}</td>
     </tr>`;
   }
 
