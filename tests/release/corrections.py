@@ -31,13 +31,13 @@ def new_in_minutes(releases, reason, *sentences):
 
 def keeps_every_figure(difference):
     """Tells whether each lost row has only gained a share, or has become a sentence about the ballots."""
-    rows = {row[:2] for row in difference.today}
     text = str(difference.answer)
 
     def is_kept(label, figure):
         wording = "[Vv]alid ballots" if label == "Valid" else re.escape(label)
         wording += "|[Vv]alid ballots" if label == "Total" else ""
-        return (label, figure) in rows or re.search(rf"({wording}): {re.escape(figure)}\.(?!\d)", text)
+        has_row = any(row[:2] == (label, figure) for row in difference.today)
+        return has_row or re.search(rf"({wording}): {re.escape(figure)}\.(?!\d)", text)
 
     return all(len(row) == 2 and is_kept(*row) for row in difference.earlier)
 
