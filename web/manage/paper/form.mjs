@@ -1,7 +1,7 @@
 // @ts-check
 // The form for paper ballots or hands: totals, or one ballot after the other. This browser keeps what is typed.
 
-import { isFor } from "../../lib/counting/conditions.mjs";
+import { blankMeansAbstain, isFor } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { normalForm, textsFit } from "../../lib/definitions/names.mjs";
 import { asWritten, button, choice, field } from "../../ui/components.mjs";
@@ -134,12 +134,12 @@ export class PaperForm {
   #marks = ({ question, typed }) =>
     typing.marksOf(question, typed).map((mark) => [typing.cellOf(mark), markName(question, mark)]);
 
-  /** Nobody raises a spoilt hand. @param {Part} part */
-  #noMarks = ({ pile, question }) =>
-    (this.votes.election.meeting && !pile.voters[0].slip ? ["blank"] : ["blank", "spoilt"]).map((cell) => [
-      cell,
-      unmarkedName(question, cell),
-    ]);
+  /** Returns the cells beside the marks, with their labels. Nobody raises a spoilt hand. @param {Part} part */
+  #noMarks({ pile, question }) {
+    const isHands = this.votes.election.meeting && !pile.voters[0].slip;
+    if (isHands) return [["blank", t(blankMeansAbstain(question) ? "answer.Abstain" : "paper.blank")]];
+    return ["blank", "spoilt"].map((cell) => [cell, unmarkedName(question, cell)]);
+  }
 
   /** One member's answer to a question that is answered by ticking. @param {Part} part @param {() => void} [onChosen] */
   choices(part, onChosen) {
