@@ -79,6 +79,7 @@ async def test_the_opening_asks_for_the_organisation_and_paper_is_offered_in_its
         await expect(page.locator(".paper .people")).to_contain_text("1000")
         await expect(page.locator(".ballot-paper .letterhead")).to_have_text("Chor")
         await expect(page.locator(".ballot-paper li")).to_have_text(["Eva", "Max", "Niemand von diesen"])
+        await expect(page.locator(".ballot-paper section")).to_contain_text("Bei Gleichstand lost der Computer.")
         await sue.show(f"{b64(election)}/live")
         await page.click("#open-correct")
         await page.get_by_label("The vote is called off").check()

@@ -79,11 +79,17 @@ def test_the_review_says_what_a_tie_does_under_every_question():
         assert sentence in rules["If tied"]
 
 
-def test_a_ballot_announces_the_lot_on_the_page_and_at_the_terminal():
-    sentence = "In a tie, the computer draws lots."
-    questions = [question("plurality"), question("stv", ties="lot"), question("irv", ties="open"), question("motion")]
+def test_a_ballot_states_the_rule_for_ties_on_the_page_and_at_the_terminal():
+    cases = [
+        (question("plurality"), "In a tie, the computer draws lots."),
+        (question("stv", ties="lot"), "In a tie, the computer draws lots."),
+        (question("irv", ties="open"), "In a tie, the seat stays open for another vote."),
+        (question("plurality", ties="decide"), "for example by another vote or a casting vote."),
+        (question("motion", ties="decide"), "for example by a casting vote."),
+        (question("motion"), ""),
+    ]
     script = f"""const {{ conditions }} = await import("./web/ui/rules.mjs");
-        for (const question of {json.dumps(questions)}) answer(conditions(question));"""
-    on_page = [sentence in text for text in run_in_page(script)]
-    at_terminal = [sentence in conditions(Question("?", **fields)) for fields in questions]
-    assert on_page == at_terminal == [True, True, False, False]
+        for (const [question] of {json.dumps(cases)}) answer(conditions(question));"""
+    for (fields, sentence), on_page in zip(cases, run_in_page(script), strict=True):
+        for text in (on_page, " ".join(conditions(Question("?", **fields)))):
+            assert text.endswith(sentence) if sentence else "tie" not in text

@@ -79,20 +79,24 @@ export function quorumSentence({ quorum, quorum_by: by = "heads", quorum_of: who
   return quorum && t(isOfMembers ? `rule.quorum.members.${by}` : `motion.quorum.${by}`, { needs: amount(quorum) });
 }
 
-const TIE_MESSAGES = { lot: "rule.ties.lot", open: "rule.ties", decide: "rule.ties.decide" };
+const TIE_MESSAGES = { lot: "rule.ties.lot", open: "rule.ties", decide: "rule.ties.decide.election" };
 
-/** Says what a tie does. An election without a rule draws lots, and a tied motion simply fails. @param {any} question */
-function tieSentence({ method, rules = {} }) {
-  const rule = rules.ties ?? (!traitsOf(method).isMotion && "lot");
-  return rule && t(TIE_MESSAGES[rule]);
+/**
+ * Returns the key of the message that tells voters what a tie does. An election without a rule draws lots.
+ * @param {any} question @returns {string} Empty for a motion that a tie simply defeats.
+ */
+export function tieMessage({ method, rules = {} }) {
+  if (traitsOf(method).isMotion) return rules.ties ? "rule.ties.decide" : "";
+  return TIE_MESSAGES[rules.ties ?? "lot"];
 }
 
 /** Says all the rules of a question that its method does not. @param {any} question */
 export function conditions(question, inMeeting = false, { inFull = false } = {}) {
+  const tie = tieMessage(question);
   const sentences = [
     ...winningSentences(question, inMeeting, inFull),
     quorumSentence(question.rules ?? {}),
-    tieSentence(question),
+    tie && t(tie),
     ...seatSentences(question, inMeeting),
   ];
   return sentences.filter(Boolean).join(" ");

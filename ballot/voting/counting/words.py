@@ -17,6 +17,11 @@ WHOLES = {
     "roll": "the votes on the roll",
     "members": "the votes of all members",
 }
+TIE_SENTENCES = {
+    "lot": "In a tie, the computer draws lots.",
+    "open": "In a tie, the seat stays open for another vote.",
+    "decide": "A tie is settled after the count, for example by another vote or a casting vote.",
+}
 
 
 def figure_of(number: float | Decimal | str) -> str:
@@ -33,17 +38,15 @@ def conditions(question: Question) -> Iterator[str]:
         whole = f"the {unit}" + (" among all members" if question.rules.get("quorum_of") == "members" else "")
         least = f"{_share('quorum', quorum)} of {whole}" if isinstance(quorum, str) else amount(str(quorum), unit)
         yield f"Quorum: {least}."
-    if rule_of(question, "ties") == "open":
-        yield "In a tie, the seat stays open."
-    elif rule_of(question, "ties") == "lot" and not traits_of(question.method).is_motion:
-        yield "In a tie, the computer draws lots."
+    if not traits_of(question.method).is_motion:
+        yield TIE_SENTENCES[rule_of(question, "ties")]
+    elif rule_of(question, "ties") == "decide":
+        yield "A tie is decided after the count, for example by a casting vote."
     yield from _further_rules(question)
 
 
 def _further_rules(question: Question) -> Iterator[str]:
     rules = question.rules
-    if rule_of(question, "ties") == "decide":
-        yield "A tie is decided after the count, for example by a casting vote."
     if least := question.number("min_yes"):
         yield f"At least {least} must vote yes."
     if ceiling := rules.get("abstention_ceiling"):

@@ -10,7 +10,7 @@ import { asWritten } from "../../ui/components.mjs";
 import { askWords, t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { USUAL_NONE } from "../../ui/rules.mjs";
+import { tieMessage, USUAL_NONE } from "../../ui/rules.mjs";
 import { formOf, takesTotals } from "./typing.mjs";
 
 /**
@@ -22,32 +22,39 @@ import { formOf, takesTotals } from "./typing.mjs";
 /** @param {string} language @returns {Promise<Words>} */
 export async function sheetWords(language) {
   const messages = Object.assign({}, ...(await askWords(language, ["ballot-paper", "common"])));
-  messages["sheet.none"] = messages["rule.none"] ?? t("rule.none");
-  messages["sheet.abstain"] = messages["answer.Abstain"] ?? t("answer.Abstain");
   return (key, values = {}) =>
-    messages[`sheet.${key}`]?.replace(/\{(\w+)\}/g, (/** @type {string} */ _, /** @type {string} */ name) =>
+    messages[key]?.replace(/\{(\w+)\}/g, (/** @type {string} */ _, /** @type {string} */ name) =>
       String(values[name]),
-    ) ?? t(`sheet.${key}`, values); // A console in a single file has only its own languages.
+    ) ?? t(key, values); // A console in a single file has only its own languages.
 }
 
 /** @param {Schemas["Question"]} question @param {Words} say */
 function instruction(question, say) {
   const { max_choices: count, method, rules } = question;
-  if (takesTotals(question)) return count === 1 ? say("one") : say("some", { count });
-  return say(formOf(question), { count, best: traitsOf(method).hasFinalists ? STARS : Number(rules?.max_score ?? 10) });
+  if (takesTotals(question)) return count === 1 ? say("sheet.one") : say("sheet.some", { count });
+  return say(`sheet.${formOf(question)}`, {
+    count,
+    best: traitsOf(method).hasFinalists ? STARS : Number(rules?.max_score ?? 10),
+  });
+}
+
+/** @param {Schemas["Question"]} question @param {Words} say */
+function tieRule(question, say) {
+  const key = tieMessage(question);
+  return key && say(key);
 }
 
 /** @param {Schemas["Question"]} question @param {number[]} withdrawn Their options. @param {Words} say */
 function lines(question, withdrawn, say) {
   const { grades = [], write_ins: writeIns = 0 } = question;
   const options = question.options.map((name, at) =>
-    at === question.rules?.none_of_these && name === USUAL_NONE ? say("none") : name,
+    at === question.rules?.none_of_these && name === USUAL_NONE ? say("rule.none") : name,
   );
-  if (blankMeansAbstain(question)) options.push(say("abstain"));
+  if (blankMeansAbstain(question)) options.push(say("answer.Abstain"));
   const box = html`<span class="box ${takesTotals(question) || grades.length ? "round" : ""}"></span>`;
   /** @param {string} name @param {number} at */
   const label = (name, at) =>
-    withdrawn.includes(at) ? html`<s>${asWritten(name)}</s> ${say("withdrawn")}` : asWritten(name);
+    withdrawn.includes(at) ? html`<s>${asWritten(name)}</s> ${say("sheet.withdrawn")}` : asWritten(name);
   if (grades.length) {
     /** @param {string} name @param {number} at */
     const row = (name, at) =>
@@ -55,7 +62,7 @@ function lines(question, withdrawn, say) {
     const heading = (/** @type {string} */ grade) => html`<th scope="col">${asWritten(grade)}</th>`;
     return html`<table><thead><tr><td></td>${grades.map(heading)}</tr></thead><tbody>${options.map(row)}</tbody></table>`;
   }
-  const written = Array(writeIns).fill(html`<li>${box}<span class="blank-line">${say("write")}</span></li>`);
+  const written = Array(writeIns).fill(html`<li>${box}<span class="blank-line">${say("sheet.write")}</span></li>`);
   const line = (/** @type {string} */ name, /** @type {number} */ at) =>
     html`<li>${box}<span>${label(name, at)}</span></li>`;
   return html`<ul>${options.map(line)}${written}</ul>`;
@@ -96,16 +103,16 @@ export function ballotPaper(election, say, classes) {
   const part = (question, at, all) => html`<section>
     <h2>${all.length > 1 ? `${at + 1}. ` : ""}${asWritten(question.text)}</h2>
     ${fullText(question.full_text)}
-    <p>${instruction(question, say)}</p>
+    <p>${instruction(question, say)} ${tieRule(question, say)}</p>
     ${lines(question, election.withdrawn?.[election.questions.indexOf(question)] ?? [], say)}
   </section>`;
   const papers = papersFor(election.questions, classes).map(({ questions, groups, hasClasses }) => {
-    const toFillIn = isNamed(election) ? "name" : hasClasses && "class";
+    const toFillIn = isNamed(election) ? "sheet.name" : hasClasses && "sheet.class";
     return html`<article>
       <p class="letterhead">${asWritten(organisation || branding.name)}${logo()}</p>
-      <h1>${say("title")}: ${asWritten(title)}</h1>
-      ${groups.length ? html`<p><strong>${say("groups", { groups: groups.join(", ") })}</strong></p>` : nothing}
-      <p>${say(isNamed(election) ? "named" : "secret")} ${say("once")}</p>
+      <h1>${say("sheet.title")}: ${asWritten(title)}</h1>
+      ${groups.length ? html`<p><strong>${say("sheet.groups", { groups: groups.join(", ") })}</strong></p>` : nothing}
+      <p>${say(isNamed(election) ? "sheet.named" : "sheet.secret")} ${say("sheet.once")}</p>
       ${toFillIn ? html`<p class="blank-line">${say(toFillIn)}</p>` : nothing}
       ${notice ? html`<p><strong>${asWritten(notice)}</strong></p>` : nothing} ${questions.map(part)}
     </article>`;
