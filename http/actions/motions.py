@@ -16,6 +16,7 @@ from ...projections.roll import replacements
 from ...voting import commands as c
 from ...voting.contests.across_votes import with_renamings_noted
 from ...voting.contests.copies import new_draft
+from ...voting.contests.lone_candidates import with_yes_no_if_alone
 from ...voting.definitions.calling import VoteBody
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.draft import DraftChange, ElectionDraft
@@ -65,6 +66,7 @@ async def annul_and_repeat(
     order: bytes | None,
     *,
     reinstate: bool | None = None,
+    yes_no_if_alone: bool = False,
 ) -> bytes:
     """Returns the id of the repeat, which is the next vote. Sent again, it goes on where it stopped."""
     vote, meeting = await _own_vote(services, user, election)
@@ -77,6 +79,8 @@ async def annul_and_repeat(
     if reinstate is None:
         reinstate = is_round_with_withdrawals and await services.ask(decisions.is_settled_by_withdrawals, election)
     words = await _words_of_repeat(services, vote, wording, reinstate=reinstate)
+    if yes_no_if_alone:
+        words = with_yes_no_if_alone(words)
     draft = in_meeting(await services.ask(services.draft, listed), words)
     await encoded(draft)
     if vote.status is OPEN:
@@ -95,13 +99,17 @@ async def annul_and_repeat(
     return repeat
 
 
-async def repeat_cancelled(services: Services, req: Request, user: bytes, election: bytes) -> bytes:
+async def repeat_cancelled(
+    services: Services, req: Request, user: bytes, election: bytes, *, yes_no_if_alone: bool = False
+) -> bytes:
     """Returns the id of the repeat, which is the next vote. Raises Refused, DefinitionError."""
     vote, meeting = await _own_vote(services, user, election)
     if vote.status is not Status.CANCELLED:
         raise Refused("BadAgenda", "this vote was not cancelled: annul it to repeat it")
     repeat = linked_id(derive_id(req, user), "repeats", election)
     words = await _words_of_repeat(services, vote, None)
+    if yes_no_if_alone:
+        words = with_yes_no_if_alone(words)
     await in_readable_form(words, partial(add_to_agenda, services, req, user, meeting, vote=repeat))
     await copy_exclusions(services, user, meeting, election, repeat)
     await put_next(services, user, meeting, [repeat], None)

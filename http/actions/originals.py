@@ -1,8 +1,9 @@
 """Reads the election from which a new draft is made."""
 
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
+from typing import Annotated, TypeVar
 
+from msgspec import Meta
 from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
@@ -22,6 +23,9 @@ from ..services import Services
 from ..signin.permissions import known_election
 
 T = TypeVar("T")
+YesNoIfAlone = Annotated[
+    bool, Meta(description="In a further round, a question with a single candidate also gets `none_of_these`.")
+]
 
 
 async def read_original(services: Services, row: ElectionRow) -> Original:

@@ -21,6 +21,7 @@ from ...projections.roll import franchises, rolls
 from ...voting import commands as c
 from ...voting.contests.clear_winners import check_clear_winners
 from ...voting.contests.copies import Original, as_stored, new_draft
+from ...voting.contests.lone_candidates import with_yes_no_if_alone
 from ...voting.contests.model import DraftContest
 from ...voting.definitions.draft import DraftChange, ElectionDraft, changes_contests, contests_of
 from ...voting.election.book import definition_of
@@ -39,7 +40,7 @@ from .attachments import removal_of_all
 from .copying import draft_copy
 from .mailing import allow_news, notify_voters
 from .opening import open_election
-from .originals import in_readable_form, read_original, with_inherited_rules
+from .originals import YesNoIfAlone, in_readable_form, read_original, with_inherited_rules
 from .texts import tidy_text
 
 
@@ -54,6 +55,7 @@ class ReissueBody(DraftChange, frozen=True, forbid_unknown_fields=True):
     send: bool = True
     mail: bool = True
     basis: Annotated[str, Meta(max_length=64)] = ""
+    yes_no_if_alone: YesNoIfAlone = False
 
 
 class CorrectionDraft(Struct, frozen=True):
@@ -119,6 +121,8 @@ async def reissue_election(
             raise Refused("OriginalChanged", "its voters or candidates have changed: read the correction again")
         await _require_round_still_due(services, original)
         draft = await corrected_draft(services, original, body)
+        if body.yes_no_if_alone:
+            draft = with_yes_no_if_alone(draft)
         await encoded(draft)  # Unlike a copy, it must be complete.
         if body.send:
             await _require_worth_sending(services, election, draft)

@@ -14,6 +14,7 @@ from ...projections.elections.rounds import later_rounds
 from ...projections.results import decisions
 from ...projections.results.ballot_sources import read_sealed_caps
 from ...voting.contests.entering import stored_contests
+from ...voting.contests.lone_candidates import with_yes_no_if_alone
 from ...voting.contests.model import NO_NOMINATIONS
 from ...voting.contests.round_limits import Affiliation, SealedCaps, with_inherited_caps
 from ...voting.counting.seat_rules import Field, FurtherRound
@@ -48,7 +49,7 @@ from .amending import as_the_leader_would
 from .copying import draft_copy
 from .meetings import add_to_agenda
 from .motions import copy_exclusions
-from .originals import source_draft, with_inherited_rules
+from .originals import YesNoIfAlone, source_draft, with_inherited_rules
 
 MOST_DRAFTS = 20
 
@@ -78,6 +79,7 @@ class SecondRoundBody(DraftChange, frozen=True, forbid_unknown_fields=True):
     of: str = ""
     nominated: list[Nomination] | None = None
     conditions: list[dict[str, Any]] | None = None
+    yes_no_if_alone: YesNoIfAlone = False
 
     @property
     def plan(self) -> FurtherRound | None:
@@ -182,7 +184,9 @@ async def _drafted(
         for number, question in zip(free, draft.questions, strict=True):
             require_electable(ContinuedContest.of(standings[number], question))
     changed = amended_vote(draft, body) if row.meeting else amended(draft, body)
-    return await with_inherited_rules(services, changed, draft) if changes_contests(body) else changed
+    if changes_contests(body):
+        changed = await with_inherited_rules(services, changed, draft)
+    return with_yes_no_if_alone(changed) if body.yes_no_if_alone else changed
 
 
 async def _announced(

@@ -22,10 +22,13 @@ from ..actions.agenda import (
     tidy_details,
     write_notes,
 )
+from ..actions.amending import Version
 from ..actions.motions import annul_and_repeat, change_exclusion, repeat_cancelled
+from ..actions.originals import YesNoIfAlone
+from ..actions.unopposed import declare
 from ..plumbing.describe import ELECTION, MEETING, route
 from ..plumbing.order_parameter import OrderParameter, order_in
-from ..plumbing.parse import B64, Input, Nothing
+from ..plumbing.parse import B64, Input
 from ..services import Routes, derive_id
 from ..views.agenda import ExclusionList, NotesView, exclusion_list, notes_view, presence_for
 from ..views.elections import ElectionView
@@ -81,6 +84,17 @@ class AnnulBody(ReasonBody, frozen=True):
 
     repeat: VoteBody | None = None
     reinstate: bool | None = None
+    yes_no_if_alone: YesNoIfAlone = False
+
+
+class RepeatBody(Input, frozen=True):
+    yes_no_if_alone: YesNoIfAlone = False
+
+
+class DeclareBody(Input, frozen=True):
+    """`version` is that of the draft whose names were read. The request is refused if they may have changed since."""
+
+    version: Version | None = None
 
 
 class Agendas(Routes):
@@ -217,7 +231,14 @@ class Agendas(Routes):
         but annul them yourself first if they are open or have voting codes.
         """
         repeat = await annul_and_repeat(
-            self._services, user, election, body.reason, body.repeat, order_in(order), reinstate=body.reinstate
+            self._services,
+            user,
+            election,
+            body.reason,
+            body.repeat,
+            order_in(order),
+            reinstate=body.reinstate,
+            yes_no_if_alone=body.yes_no_if_alone,
         )
         return await self._ask(vote_view, self._services, repeat, user)
 
@@ -228,10 +249,25 @@ class Agendas(Routes):
         status=201,
         appends=True,
     )
-    async def repeat_vote(self, req: Request, user: bytes, election: bytes, body: Nothing) -> ElectionView:
+    async def repeat_vote(self, req: Request, user: bytes, election: bytes, body: RepeatBody) -> ElectionView:
         """Hold a cancelled vote of a meeting again, as the next vote. The answer is the repeat.
 
         It excludes the same people, and leaves out the candidates who withdrew.
         """
-        repeat = await repeat_cancelled(self._services, req, user, election)
+        repeat = await repeat_cancelled(self._services, req, user, election, yes_no_if_alone=body.yes_no_if_alone)
         return await self._ask(vote_view, self._services, repeat, user)
+
+    @route(
+        f"POST {ELECTION}/declare",
+        "organiser",
+        "UnknownMeeting NotCounted NotADraft NominationsPending BadDefinition DraftChanged MeetingNotBegun "
+        "MeetingEnded MeetingAdjourned VoteRunning AgendaFull",
+        example={},
+    )
+    async def declare_elected(self, user: bytes, election: bytes, body: DeclareBody) -> ElectionView:
+        """Declare those elected who are unopposed in an item of a running meeting, and show them to the room.
+
+        The item can then no longer be amended. Rulings stay possible, and `cancel` drops it.
+        """
+        await declare(self._services, user, election, body.version)
+        return await self._ask(vote_view, self._services, election, user)

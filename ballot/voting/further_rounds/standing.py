@@ -19,6 +19,7 @@ from ..seating.editions import CURRENT
 from ..seating.look_ahead import SeatLimits
 from ..seating.unopposed import decide_unopposed
 from ..seating.workable import MAX_SEARCH
+from .lone_candidate import as_yes_no, is_yes_no
 from .next_round import all_limits, announced_field, ballot_for, can_continue, standing_in, with_newcomers
 from .rehearsal import uncounted_round
 from .round_changes import (
@@ -237,6 +238,8 @@ def _changes(chain: Chain, link: RoundLink, decision: Decision, roll: ComparedRo
         if name not in known
     }
     announced = ballot_for(with_newcomers(counts, newcomers), decision, names)
+    if is_yes_no(held.question):
+        announced = as_yes_no(announced)
     respelled = chain.respelled.get(link, {}) if counted.fixed else unrecorded_respellings(known, names)
     field = announced_field(counts, decision) if chain.edition == CURRENT else known
     field = [respelled.get(name, name) for name in field]

@@ -3,6 +3,7 @@
 
 import { CURRENT } from "../seating/editions.mjs";
 import { SeatLimits } from "../seating/look-ahead.mjs";
+import { inFormOf } from "./lone-candidate.mjs";
 import { announcedField, ballotFor, standingIn, withNewcomers } from "./next-round.mjs";
 import {
   askedIn,
@@ -79,7 +80,7 @@ function changesOf(chain, link, votersOf) {
   const [counts, decision] = [chain.counts(place, openedAt), chain.decide(openedAt)[place]];
   const [held] = chain.counts(place, countedAt + 1).slice(-1);
   const [names, earlier] = [standingIn([held]), chain.rounds[named].definition];
-  const announced = ballotFor(withNewcomers(counts, held.question), decision, names);
+  const announced = inFormOf(ballotFor(withNewcomers(counts, held.question), decision, names), held.question);
   const known = standingIn(counts);
   const respelled = fixed ? new Map(chain.respelled.get(link)) : unrecordedRespellings(known, names);
   const spelling = (/** @type {string} */ name) => respelled.get(name) ?? name;
