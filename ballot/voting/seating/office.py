@@ -13,7 +13,6 @@ from .filling import Filling
 from .look_ahead import SeatLimits
 from .other_offices import OtherOffices, Prospects
 from .ties import Tier, TieRuling, among, common_tiers, members, split
-from .walk import lucky
 
 
 class ElectedOffice:
@@ -163,7 +162,6 @@ class ElectedOffice:
         board, filling, first, ties = self._board, self._filling, self._rounds[0], list(self._ties())
         result, room = first.contest.result, len(board.slots) - self._limits.load(self.holders)
         differs = set(self.holders) != {first.question.candidates[winner] for winner in result["winners"]}
-        is_drawn = first.ties == "lot" and not differs and bool(lucky(first, result))
         return Decision(
             verdict=filling.verdict,
             seats=[
@@ -176,7 +174,7 @@ class ElectedOffice:
             reserves=members(tier for _, tier in self._reserves()),
             order=list(map(list, first.tiers(first.contest.order().tiers))),
             tie=next((tie for tie in ties if tie.about != "reserves"), None),
-            by_lot=board.by_lot or is_drawn or any(map(board.differ_in_terms, board.drawn)),
+            by_lot=board.by_lot or any(map(board.differ_in_terms, board.drawn)),
             differs=differs,
             ties=ties,
             unfilled=filling.unfilled,

@@ -7,6 +7,7 @@ from itertools import takewhile
 from typing import TypeVar
 
 from ..counting.result_types import Result, VerdictName
+from ..counting.traits import traits_of
 from ..counting.verdict import swayed, without_lots
 from .contest import BallotsNeeded
 from .courses import Course, VotingRound, is_drawn
@@ -303,12 +304,14 @@ class _Walk:
 
     def _note_count(self, voting: VotingRound, course: Course) -> None:
         result = course.result
+        # Independent totals keep their ties in the tiers, where `_seat_tier` sees whether the lot decides anything.
+        if voting.ties == "lot" and not traits_of(voting.question.method).independent_totals:
+            self.outcome.by_lot |= any(self.outcome.seated.get(name) == voting.number for name in lucky(voting, result))
         if result is voting.contest.result:
             return
         self.outcome.recounts.append(_further_count(voting, course.without, result))
         if voting.ties != "lot" and course.without:
             self.outcome.undrawn.append(_further_count(voting, course.without, without_lots(result)))
-        self.outcome.by_lot |= voting.ties == "lot" and not self.outcome.seated.keys().isdisjoint(lucky(voting, result))
 
     def _name_field(self) -> None:
         outcome, vacancy = self.outcome, self._vacancy

@@ -11,7 +11,6 @@ import { Filling } from "./filling.mjs";
 import { tiersOf } from "./finishing-order.mjs";
 import { SeatLimits } from "./look-ahead.mjs";
 import { among, commonTiers, distinct, except, setKey, split, within } from "./ties.mjs";
-import { lucky } from "./walk.mjs";
 
 /**
  * @import { Contest } from "./contest.mjs"
@@ -185,7 +184,6 @@ export class ElectedOffice {
     const [board, filling, first, ties] = [this.#board, this.#filling, this.rounds[0], [...this.#ties()]];
     const [{ holders, limits }, { result, question }] = [this, first.contest];
     const differs = setKey(holders) !== setKey(result.winners.map((winner) => question.candidates[winner]));
-    const isDrawn = first.ties === "lot" && !differs && lucky(first, result).length > 0;
     const room = limits.seats - limits.load(holders);
     return decisionWith({
       verdict: filling.verdict,
@@ -200,7 +198,7 @@ export class ElectedOffice {
       reserves: [...this.#reserves()].flatMap(({ tier }) => tier),
       order: first.tiers(tiersOf(first.contest.order())),
       tie: ties.find(({ about }) => about !== "reserves") ?? null,
-      by_lot: board.byLot || isDrawn || board.drawn.some((tier) => board.differInTerms(tier)),
+      by_lot: board.byLot || board.drawn.some((tier) => board.differInTerms(tier)),
       differs,
       ties,
       unfilled: filling.unfilled,

@@ -2,6 +2,7 @@
 // Walks down the finishing order and seats each candidate who fits, once for every way in which the ties can fall.
 
 import { seatsOf, sum, swayed } from "../counting/method.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 import { withoutLots } from "../counting/verdict.mjs";
 import { BallotsNeeded } from "./contest.mjs";
 import { isDrawn } from "./courses.mjs";
@@ -363,12 +364,16 @@ class Walk {
 
   /** @param {VotingRound} voting @param {Course} course */
   #noteCount(voting, { result, without }) {
-    if (result === voting.contest.result) return;
     const { outcome } = this;
+    // Independent totals keep their ties in the tiers, where `#seatTier` sees whether the lot decides anything.
+    if (voting.ties === "lot" && !traitsOf(voting.question.method).independentTotals)
+      outcome.byLot ||= lucky(voting, result).some(
+        (name) => outcome.rounds[outcome.seated.indexOf(name)] === voting.number,
+      );
+    if (result === voting.contest.result) return;
     outcome.recounts.push(furtherCount(voting, without, result));
     if (voting.ties !== "lot" && without.length)
       outcome.undrawn.push(furtherCount(voting, without, withoutLots(result)));
-    outcome.byLot ||= voting.ties === "lot" && within(outcome.seated, lucky(voting, result)).length > 0;
   }
 }
 
@@ -381,5 +386,5 @@ function furtherCount(voting, without, result) {
 }
 
 /** The winners who may owe their seat to the lot. @param {VotingRound} voting @param {Result} result */
-export const lucky = (voting, { rounds, winners }) =>
+const lucky = (voting, { rounds, winners }) =>
   voting.named(rounds.filter(isDrawn).flatMap((round) => swayed(round, winners)));
