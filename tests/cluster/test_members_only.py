@@ -114,6 +114,10 @@ async def test_a_member_signs_in_to_see_the_ballot_and_to_check_the_result(club:
             await club.vote(voter, await voter.fetch_election(election))
             await club.counted(election)
             await expect(console.locator(".winner").first).to_contain_text("Apple")
+            chair = await club.organiser.call_meeting("General meeting")
+            projector = await console.context.new_page()
+            await projector.goto(f"{url}/meeting/screen/#{b64(chair.meeting)}")
+            await expect(projector.locator(".wall h1")).to_contain_text("General meeting")
         async with device(chromium, "phone", f"{url}/check/#{b64(election)}") as page:
             await page.get_by_role("button", name="Check everything").click()
             await expect(page.get_by_text("only to members")).to_be_visible()

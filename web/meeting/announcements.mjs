@@ -7,6 +7,7 @@ import { viewOf } from "../ui/charts/wording.mjs";
 import { asWritten } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html } from "../ui/page.mjs";
+import { electedSentence } from "./debate.mjs";
 import { isVoid, phaseOf, progressOf } from "./state.mjs";
 import { recordOf } from "./verdict.mjs";
 
@@ -14,13 +15,13 @@ import { recordOf } from "./verdict.mjs";
 
 /**
  * How the newest vote stands, without the turnout, which changes too often.
- * @param {any} vote Its event. @param {any[] | undefined} questions
+ * @param {any} vote Its event. @param {any[] | undefined} questions @param {any} turnout
  * @returns {unknown}
  */
-export function voteAnnouncement(vote, questions) {
+export function voteAnnouncement(vote, questions, turnout) {
   if (!vote) return "";
   if (vote.status === "open") return `${vote.title}: ${t("meeting.open")}`;
-  if (vote.status !== "tallied" || vote.annulled || !questions) return `${vote.title}: ${progressOf(vote, null)}`;
+  if (vote.status !== "tallied" || vote.annulled || !questions) return `${vote.title}: ${progressOf(vote, turnout)}`;
   const record = recordOf(questions, vote);
   return [
     ...questions.map(({ text }, number) => verdictOn(text, statementsOf(record, number))),
@@ -31,8 +32,12 @@ export function voteAnnouncement(vote, questions) {
 /** @param {string} subject @param {import("../lib/statements/model.mjs").Statement[]} statements */
 const verdictOn = (subject, statements) => html`${asWritten(subject)} ${viewOf(headline(statements))} `;
 
-/** @param {{id?: string | null, title?: string} | undefined} debate */
-export const debateAnnouncement = (debate) => (debate?.id ? `${t("meeting.debate")}: ${debate.title}` : "");
+/** @param {import("#api").Schemas["DebateEvent"] | undefined} debate */
+export function debateAnnouncement(debate) {
+  if (!debate?.id) return "";
+  const elected = (debate.elected ?? []).map(({ position, names }) => `${position}: ${electedSentence(names)}`);
+  return elected.join(" ") || `${t("meeting.debate")}: ${debate.title}`;
+}
 
 /** @param {Seat} seat */
 export function announcements(seat) {
@@ -48,7 +53,7 @@ export function announcements(seat) {
   return [
     state === "running" ? members.map(attendance).join(". ") : t(`meeting.${state}`),
     debateAnnouncement(known.debate),
-    voteAnnouncement(round?.vote, round?.definition?.questions),
+    voteAnnouncement(round?.vote, round?.definition?.questions, known.turnout),
     recorded && !isVoid(round?.vote) ? t("vote.recorded") + ballots : "",
     round?.lostProxies.map((member) => round.lostProxy(member)).join(" ") ?? "",
   ];

@@ -3,7 +3,7 @@
 
 import { traitsOf } from "../lib/counting/traits.mjs";
 import { asWritten } from "../ui/components.mjs";
-import { t } from "../ui/i18n.mjs";
+import { locale, parts, t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { conditions, worded } from "../ui/rules.mjs";
@@ -23,8 +23,24 @@ export const askedView = (question) => html`
 /** Whether a vote's title only repeats its first question. @param {string} title @param {{text: string}[]} questions */
 export const isTitledByQuestion = (title, [first]) => first?.text.startsWith(title.replace(/…$/, ""));
 
-/** @param {Required<Schemas["DebateEvent"]>} debate */
-export const debateView = ({ title, text, questions }) => html`
-  <p class="soft debated">${t("meeting.debate")}</p>
-  ${isTitledByQuestion(title, questions) ? nothing : html`<h2><bdi>${title}</bdi></h2>`}
-  ${fullText(text)} ${questions.map(askedView)}`;
+/** Says that a vote is an amendment. @param {string | undefined} title That of its motion. */
+export const amendsView = (title) =>
+  title ? html`<p class="soft amends">${parts("meeting.amends", { title: asWritten(title) })}</p>` : nothing;
+
+/** @param {string[]} names */
+export const electedSentence = (names) => t("vote.unopposed", { names: new Intl.ListFormat(locale()).format(names) });
+
+/** @param {Schemas["ElectedOfficers"]} officers */
+const electedView = ({ position, names }) => html`
+  <p class="soft debated">${asWritten(position)}</p>
+  <h2 class="declared">${electedSentence(names)}</h2>`;
+
+/** Shows the item under discussion, or those whom the chair has declared elected. @param {Required<Schemas["DebateEvent"]>} debate */
+export function debateView({ title, text, questions, elected = [], motion }) {
+  if (elected.length) return elected.map(electedView);
+  return html`
+    <p class="soft debated">${t("meeting.debate")}</p>
+    ${amendsView(motion)}
+    ${isTitledByQuestion(title, questions) ? nothing : html`<h2><bdi>${title}</bdi></h2>`}
+    ${fullText(text)} ${questions.map(askedView)}`;
+}

@@ -287,11 +287,11 @@ export class Seat extends Work {
 
   /** Fetches the verdict of an earlier vote, which may have been annulled since. @param {string} id */
   async recall(id) {
-    const { scheme, repeats } = /** @type {Required<Vote>} */ (this.held.get(id));
+    const { scheme, repeats, motion } = /** @type {Required<Vote>} */ (this.held.get(id));
     await this.try(async () => {
       const results = await api.get(`/api/elections/${id}/results`);
       const { questions: counts, ballots } = results.tally ?? {};
-      this.held.set(id, { ...results, id, scheme, repeats, counts, ballots });
+      this.held.set(id, { ...results, id, scheme, repeats, motion, counts, ballots });
     });
   }
 

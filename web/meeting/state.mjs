@@ -20,11 +20,14 @@ export function stateNotice(meeting) {
 /** Whether a vote's ballots count for nothing, so that "recorded" would mislead. @param {any} vote Its event. */
 export const isVoid = (vote) => Boolean(vote.annulled) || vote.status === "cancelled";
 
+/** Tells whether everybody is ticked off, so that nobody votes by phone. @param {any} vote Its event. @param {any} turnout */
+export const isAllByHand = (vote, turnout) => turnout?.id === vote.id && turnout.on_paper === vote.entitled;
+
 /** Of a vote that has no verdict. @param {any} vote Its event. @param {any} turnout */
 export function progressOf(vote, turnout) {
   if (vote.annulled) return textOf(...annulment(vote.annulled));
   if (vote.status === "cancelled") return t("vote.stopped.cancelled");
-  if (vote.show_of_hands) return t("meeting.hands");
+  if (vote.show_of_hands) return t(isAllByHand(vote, turnout) ? "meeting.hands.all" : "meeting.hands");
   if (vote.status !== "open") return t(vote.keys_missing ? "meeting.trustees" : "meeting.counting");
   return t("meeting.turnout", { cast: votedIn(vote, turnout), entitled: vote.entitled });
 }

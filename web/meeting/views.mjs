@@ -3,13 +3,13 @@
 import { isSingleFile } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { ask, asWritten, button, dialog, notice } from "../ui/components.mjs";
-import { parts, t } from "../ui/i18n.mjs";
+import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { codeEnding, nameOf, SCREENS, voteOf } from "../vote/protocol.mjs";
 import { way } from "../vote/screens.mjs";
-import { debateView } from "./debate.mjs";
+import { amendsView, debateView } from "./debate.mjs";
 import { inNumberedOrder } from "./order.mjs";
-import { isVoid, phaseOf, progressOf, stateNotice } from "./state.mjs";
+import { isAllByHand, isVoid, phaseOf, progressOf, stateNotice } from "./state.mjs";
 import { verdictView } from "./verdict.mjs";
 
 /** @typedef {import("./seat.mjs").Seat} Seat @typedef {import("./round.mjs").Round} Round @typedef {import("./slip.mjs").Slip} Slip */
@@ -61,11 +61,7 @@ function ballot(slip) {
 
 /** What a ballot's own words do not say. @param {any} vote Its event. */
 const background = ({ repeats, motion }) =>
-  html`${repeats ? html`<p><span class="tag">${t("meeting.repeat")}</span></p>` : nothing}${amendment(motion)}`;
-
-/** @param {string | undefined} title That of its motion. */
-const amendment = (title) =>
-  title ? html`<p class="soft amends">${parts("meeting.amends", { title: asWritten(title) })}</p>` : nothing;
+  html`${repeats ? html`<p><span class="tag">${t("meeting.repeat")}</span></p>` : nothing}${amendsView(motion)}`;
 
 /**
  * Tells a vote from its repeat, which has the same title.
@@ -95,7 +91,7 @@ function agenda(seat) {
   const line = (
     item,
   ) => html`<li>${item.number ? `${item.number}. ` : nothing}${asWritten(item.title)}${attemptTag(item, items)}
-    ${amendment(items.find(({ id }) => id === item.amends)?.title)}</li>`;
+    ${amendsView(items.find(({ id }) => id === item.amends)?.title)}</li>`;
   return html`<details .open=${seat.isAgendaShown} @toggle=${onToggle}>
     <summary>${t("meeting.agenda")}</summary>${place ? html`<p>${asWritten(place)}</p>` : nothing}
     ${items.length ? html`<ul class="items">${inNumberedOrder(items).map(line)}</ul>` : html`<p>–</p>`}</details>`;
@@ -166,14 +162,16 @@ function lastVote(round) {
     return notice({ title: t("meeting.excluded"), text: html`${name}${asWritten(reason)}` });
   };
   const progress = progressOf(vote, seat.known.turnout);
-  const isHandDue = vote.show_of_hands && slips.some(({ own }) => own.on_paper);
+  const isByHand = isAllByHand(vote, seat.known.turnout);
+  const isHandDue = vote.show_of_hands && slips.some(({ own }) => isByHand || own.on_paper);
   const state =
     vote.status === "tallied" && round.definition
       ? outcome(seat, seat.held.get(round.id))
-      : html`<section class="card"><h2><bdi>${vote.title}</bdi></h2>${isHandDue ? notice({ kind: "warn", title: progress }) : html`<p>${progress}</p>`}</section>`;
+      : html`<section class="card">${amendsView(vote.motion)}<h2><bdi>${vote.title}</bdi></h2>${isHandDue ? notice({ kind: "warn", title: progress }) : html`<p>${progress}</p>`}</section>`;
   if (isVoid(vote)) return state;
+  const fates = isByHand ? nothing : slips.map(fate);
   const own = html`
-    ${round.problem ? notice({ kind: "bad", text: round.problem }) : slips.map(fate)}
+    ${round.problem ? notice({ kind: "bad", text: round.problem }) : fates}
     ${round.exclusions.map(excluded)} ${round.isOpen ? round.represented.map((member) => withHolder(seat, member)) : nothing}
     ${isLeftOut ? notice({ kind: "warn", text: t(why) }) : nothing}`;
   return html`${round.isOpen ? [own, state] : [state, own]} ${receipts(round)}`;
@@ -201,7 +199,7 @@ function outcome(seat, vote) {
   // A new tab would not have the member's login.
   const check = html`<a href="/e/#${vote.id}">${t("meeting.check")}</a>`;
   const names = seat.namesIn(vote);
-  return html`${verdictView(vote.questions, vote)}${names}${isSingleFile ? nothing : html`<p class="small">${check}</p>`}`;
+  return html`${amendsView(vote.motion)}${verdictView(vote.questions, vote)}${names}${isSingleFile ? nothing : html`<p class="small">${check}</p>`}`;
 }
 
 /** @param {Round} round */

@@ -1,5 +1,5 @@
 // @ts-check
-// Pages that need a role share one login between their tabs.
+// Pages that need a role share one login between their tabs, and with the projector's page.
 
 import { logins } from "./api.mjs";
 

@@ -119,8 +119,10 @@ export class LoginStore {
     this.#channel?.postMessage({ wanted: true });
   }
 
+  /** A login for voting stays in its tab. */
   #offer() {
-    if (this.#onChange && familyOf(this.load())) this.#channel?.postMessage({ offered: this.load() });
+    const login = this.load();
+    if (this.#onChange && familyOf(login) && !login?.voting) this.#channel?.postMessage({ offered: login });
   }
 
   /** @param {Message} message */

@@ -5,6 +5,7 @@ import { api, explain, isForMembers, isOutsider, shortForm } from "../../ui/api.
 import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { follow } from "../../ui/live.mjs";
+import { joinOtherTabs } from "../../ui/other-tabs.mjs";
 import { html, nothing, openPage } from "../../ui/page.mjs";
 import { SignIn } from "../../ui/signin.mjs";
 import { fit } from "./fit.mjs";
@@ -45,10 +46,22 @@ function listen() {
   });
 }
 
+/** Takes the login of a console in the same browser, and otherwise asks for one. */
 async function askWho() {
   needsMember = await isForMembers().catch(() => false);
+  if (!api.user) {
+    await joinOtherTabs(useConsoleLogin);
+    if (api.user) return listen();
+  }
   signIn = new SignIn(page, signedIn, "");
   show();
+}
+
+/** Goes on without a sign-in of its own, if the console offers its login late. */
+function useConsoleLogin() {
+  if (!signIn || !api.user) return;
+  signIn = null;
+  listen();
 }
 
 function hear(name, fields) {

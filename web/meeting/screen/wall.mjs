@@ -9,7 +9,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { qrCode } from "../../ui/qr.mjs";
 import { debateAnnouncement, voteAnnouncement } from "../announcements.mjs";
-import { askedView, debateView, isTitledByQuestion } from "../debate.mjs";
+import { amendsView, askedView, debateView, isTitledByQuestion } from "../debate.mjs";
 import { progressOf, stateNotice, votedIn } from "../state.mjs";
 import { verdictView } from "../verdict.mjs";
 
@@ -27,7 +27,7 @@ export function wallView(wall) {
     <div class="wall ${hasVote || debate ? "" : "lobby"}">
       <h1>${logo()}<span>${branding.name ? html`<span class="organisation">${asWritten(branding.name)}</span> ` : nothing}<bdi>${meeting.title}</bdi></span></h1>
       <div id="stage" tabindex="0" role="region" aria-label=${t("meeting.title")}>
-        ${stateNotice(meeting)} ${hasVote ? stage(wall) : nothing} ${debate ? debateView(debate) : nothing}
+        ${stateNotice(meeting)} ${hasVote ? [amendsView(vote.motion), stage(wall)] : nothing} ${debate ? debateView(debate) : nothing}
         ${hasVote || debate || meeting.state === "ended" ? nothing : html`<p class="invited">${t("meeting.once")}</p>`}
       </div>
       <div class="door">${meeting.state === "ended" ? nothing : joining(wall)} ${presence ? quorum(presence) : nothing}</div>
@@ -36,9 +36,9 @@ export function wallView(wall) {
 }
 
 /** @param {Wall} wall */
-export function wallAnnouncements({ known: { vote, opening, debate } }) {
+export function wallAnnouncements({ known: { vote, opening, debate, turnout } }) {
   const questions = vote && vote.id === opening?.id ? definitionOf(opening.definition).questions : undefined;
-  return [debateAnnouncement(debate), voteAnnouncement(vote, questions)];
+  return [debateAnnouncement(debate), voteAnnouncement(vote, questions, turnout)];
 }
 
 /** The same argument gives the same answer without the work. */
@@ -91,7 +91,7 @@ function stage({ known: { vote, opening } }) {
 function foot({ known: { vote, turnout }, aheadMs }) {
   if (vote.status === "tallied") return nothing;
   const said = progressOf(vote, turnout);
-  if (vote.status !== "open") return html`<p>${said}</p>`;
+  if (vote.status !== "open") return html`<p class=${vote.show_of_hands ? "open" : ""}>${said}</p>`;
   const left = Date.parse(vote.closes_at) - Date.now() - aheadMs;
   const countdown =
     left < COUNTDOWN_MS ? html`<p role="timer">${t("meeting.left", { time: clock(left) })}</p>` : nothing;
