@@ -14,6 +14,7 @@ from ..voting.agenda import NO_AGENDA, Agenda
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.moment import to_time, zone_of
 from ..voting.election.branding import NO_BRANDING, Branding
+from ..voting.further_rounds.lone_candidate import is_yes_no
 from ..voting.scheme import DEFAULT_SCHEME, scheme_named
 from .letter import ANYBODY, Addressee, Kind, Language, Letter, Letterhead, letter, placeholders, word
 from .results import OtherOffice, result_paragraphs
@@ -97,8 +98,13 @@ class Occasion(NamedTuple):
     def _further_round(self, language: Language) -> Iterator[str]:
         words = catalogue(language)
         for question in self.draft.questions if self.draft.first_round else ():
-            names = option_names(words, question)[: len(question.options)]
-            yield word("further_round", language, question=question.text, names=words.join(names))
+            if is_yes_no(question):
+                answers = words.join([words("answer.Yes"), words("answer.No")])
+                choice = word("further_round", language, question=question.text, names=answers)
+                yield f"{choice} {words('rule.yes_no', name=question.options[0])}"
+            else:
+                names = option_names(words, question)[: len(question.options)]
+                yield word("further_round", language, question=question.text, names=words.join(names))
 
     def _proxies(self, kind: Kind, language: Language) -> str:
         if kind == "meeting":

@@ -16,6 +16,7 @@ from ..voting.counting.result_types import Figure, Result
 from ..voting.counting.seat_rules import limits_of
 from ..voting.counting.traits import Traits, traits_of
 from ..voting.definitions.question import Question
+from ..voting.further_rounds.lone_candidate import is_yes_no
 from ..voting.harmless import plain
 from .catalogue import Catalogue
 from .document import Cell, RowMark, TableBlock, TableColumn
@@ -58,9 +59,9 @@ class CountReport:
         return "charts.shares" if self.is_weighted else "charts.votes"
 
     def method(self) -> str:
-        """The method by its name, with seats and quota. Nothing for a motion."""
+        """The method by its name, with seats and quota. Nothing for a vote of Yes and No."""
         words, question = self.words, self.question
-        if self._traits.is_motion:
+        if self._traits.is_motion or is_yes_no(question):
             return ""
         method = self._seats_and_method()
         if self._traits.marking == "some" and question.max_choices < len(question.options):
@@ -153,7 +154,8 @@ class CountReport:
             return replace(table, marks=[RowMark(0, "", True)] if self.outcome.verdict == "carried" else [])
         fates = {**self.leavers, **self.holders}
         rows = self._holders_first(table.rows) if self._traits.ticks else table.rows
-        names = [str(row[0]) for row in rows]
+        candidates = dict(zip(self._names, self.question.candidates, strict=True))
+        names = [candidates.get(str(row[0]), "") for row in rows]
         marks = [RowMark(row, fates[name], name in self.holders) for row, name in enumerate(names) if name in fates]
         return replace(table, rows=rows, marks=marks)
 
@@ -167,7 +169,7 @@ class CountReport:
         words, deciding = self.words, self.outcome.deciding
         rows: list[Row] = [(self._names[line.option], [Decimal(str(line.votes))]) for line in deciding.standing]
         rows += self._for_nobody_standing(1)
-        first = words("minutes.answer") if self._traits.is_motion else None
+        first = words("minutes.answer") if self._traits.is_motion or is_yes_no(self.question) else None
         rows += self._uncounted(1)
         if (absent := self.result.get("whole", 0) - self.result["ballots"]) > 0:  # The shares are of them too.
             invalid = 0 if self.is_weighted or self.question.groups else self.invalid

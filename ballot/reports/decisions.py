@@ -37,3 +37,8 @@ def last_recounts(decision: Decision) -> dict[int, FurtherCount]:
 def carried_motion(decisions: Iterable[Decision]) -> str | None:
     """If a vote has carried a motion, the id of the election in which it was first put."""
     return next((decision.rounds[0].election for decision in decisions if decision.verdict == "carried"), None)
+
+
+def carried_rounds(decisions: Iterable[Decision]) -> list[str]:
+    """Returns the ids of the elections in which a motion was put, if a vote has carried one."""
+    return [link.election for decision in decisions if decision.verdict == "carried" for link in decision.rounds]

@@ -100,6 +100,12 @@ class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
     amended: Annotated[bool, Meta(description="The meeting carried an amendment before it carried this motion.")] = (
         False
     )
+    unapplied_amendment: Annotated[
+        bool | None,
+        Meta(
+            description="The motion was put as it read before a carried amendment. An audit cannot tell, and has null."
+        ),
+    ] = None
 
     def signed_count(self, number: int) -> DecidingCount:
         """This election's own count of a question."""

@@ -88,8 +88,8 @@ class VoteEvent(msgspec.Struct, frozen=True):
     """The vote that was opened last. `began` and `ended` are the times of its opening and its close.
 
     `counts` and `ballots` are the `questions` and `ballots` of the results' `tally`, so no phone has to ask for those.
-    `decision`, `basis`, `rounds`, `rulings`, `notices`, `poll`, `at_opening`, `amended`, `annulled`, `unopposed` and
-    `vacant_seats` are as in those.
+    `decision`, `basis`, `rounds`, `rulings`, `notices`, `poll`, `at_opening`, `amended`, `annulled`, `unopposed`,
+    `vacant_seats` and `unapplied_amendment` are as in those.
     `corrected_at` is the entry of its newest notice or withdrawal, or 0. `withdrawn` has the question's and the
     option's number of each candidate who has withdrawn. `number` counts the meeting's opened votes, from 1.
     `show_of_hands`: it is closed, and members who are ticked off have yet to raise their hands.
@@ -124,6 +124,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     unopposed: list[UnopposedResult] = []
     vacant_seats: list[int] = []
     ballots: BallotTotals | None = None
+    unapplied_amendment: bool | None = None
 
 
 class PresenceEvent(Presence, frozen=True):
@@ -227,7 +228,7 @@ async def _vote(services: Services, connection: Connection, row: queries.Electio
     )
     if not row.tally:
         return vote
-    record, _ = await load_result(connection, row, draft)
+    record, _ = await load_result(connection, row, draft, services.private)
     assert record.tally is not None
     shared = {name: value for name, value in msgspec.structs.asdict(record).items() if name in vote.__struct_fields__}
     return msgspec.structs.replace(vote, **shared, counts=record.tally["questions"], ballots=record.tally["ballots"])

@@ -63,7 +63,7 @@ def seating_report(words: Catalogue, vote: VoteRecord, number: int, count: Decid
         if candidate.name in count.winners
     }
     favoured = _favoured_by_rulings(vote, number)
-    holders = {seat.name: words(_mark_of(seat, count, favoured)) for seat in seats}
+    holders = {seat.name: words(_mark_of(seat, count, favoured, decision.by_lot)) for seat in seats}
     return dataclasses.replace(report, holders=holders, leavers=leavers)
 
 
@@ -80,14 +80,14 @@ def _favoured_by_rulings(vote: VoteRecord, number: int) -> set[str]:
     }
 
 
-def _mark_of(seat: Seat, count: DecidingCount, favoured: set[str]) -> str:
+def _mark_of(seat: Seat, count: DecidingCount, favoured: set[str], by_lot: bool) -> str:
     """Returns the key of the message that says how this seat was won."""
     if seat.replaces:
         return "minutes.mark.successor"
     if seat.name in favoured:
         return for_subject("minutes.mark.ruling", count.question)
     lucky = {count.question.candidates[option] for tie in count.decisive_lots for option in tie.options}
-    return for_subject("minutes.mark.lot" if seat.name in lucky else "minutes.mark.elected", count.question)
+    return for_subject("minutes.mark.lot" if by_lot and seat.name in lucky else "minutes.mark.elected", count.question)
 
 
 def other_counts(words: Catalogue, votes: Iterable[VoteRecord]) -> Iterator[Block]:

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from ...ledger.format.base64url import b64
 from ...reports.candidates import candidate_changes, own_questions
 from ...reports.catalogue import Catalogue
+from ...reports.decisions import departed
 from ...reports.document import (
     Block,
     Cell,
@@ -23,6 +24,7 @@ from ...reports.numbering import NumberedItem
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.definitions.question import Question
+from ...voting.open_business import BusinessEntry
 from ..views.agenda import AgendaView
 from .business import Business
 from .people import attendance_table, substitute_table
@@ -54,6 +56,8 @@ class MeetingSheet(MinutesSheet):
         body = [
             *self.summary(self._decided(), self._undecided()),
             *self._missed_quorum(),
+            *self._elected_nobody(),
+            *self.section("minutes.open", self._left_open()),
             *self.section("minutes.meeting", [self._facts(), *convened]),
             *self.nominations(),
             *chain.from_iterable(map(self._item, self._business.agenda)),
@@ -79,6 +83,39 @@ class MeetingSheet(MinutesSheet):
         if view.ended_at and came and came.needed and not came.has_quorum and not had_quorum:
             needed = "minutes.quorum.votes" if view.quorum_by == "weight" else "minutes.quorum.members"
             yield from paragraph(self.words("minutes.inquorate"), self.words(needed, count=came.needed), style="notice")
+
+    @property
+    def _is_cancelled(self) -> bool:
+        return self._meeting.view.state == "ended" and not self._meeting.view.ended_at
+
+    def _elected_nobody(self) -> Iterator[Block]:
+        """Says so of a cancelled meeting. Whoever it had elected before stays elected."""
+        counted = (vote.results.decision or () for vote in self.record.votes if not vote.results.annulled)
+        decisions = [*chain.from_iterable(counted), *(position.decision for position in self.unopposed())]
+        if self._is_cancelled and not any(decision.seats or departed(decision) for decision in decisions):
+            yield TextBlock(self.words("minutes.cancelled.nobody"), "notice")
+
+    def _left_open(self) -> Iterator[Block]:
+        """Names each matter once. Items without a vote are left out, because a chair need not show them."""
+        matters: dict[tuple[str | None, int | None], BusinessEntry] = {}
+        for entry in self._meeting.left_open:
+            if entry.kind not in ("discuss", "declare") and entry.item in self._items:
+                matters.setdefault((entry.vote, entry.question), entry)
+        for entry in matters.values():
+            kind = entry.kind
+            if kind in ("vote", "reword"):
+                kind = "vote" if entry.vote == entry.item else "further_round"
+            text = self.words(f"minutes.open.{kind}")
+            yield TextBlock(self.words("minutes.open.item", subject=self._subject_of(entry), text=text))
+
+    def _subject_of(self, entry: BusinessEntry) -> str:
+        """Returns the item's heading, with the question if its ballot had several."""
+        item = self._heading(entry.item) if entry.item in self.numbers else self._items[entry.item].title
+        first = self._held.get(entry.item)
+        latest = self._held.get(entry.vote or "")
+        if first and latest and entry.question is not None and len(first.results.questions) > 1:
+            return self.words("charts.bracketed", text=item, detail=latest.results.questions[entry.question].text)
+        return item
 
     def _failed_attempts(self) -> Iterator[Block]:
         for name, vote in self._held.items():
@@ -122,7 +159,6 @@ class MeetingSheet(MinutesSheet):
         came = {b64(period.id) for period in meeting.periods}
         present = sum(meeting.weights.get(member, {}).get("", 0) for member in came)
         in_person = {b64(period.id) for period in meeting.periods if not period.holder}
-        is_cancelled = view.state == "ended" and not view.ended_at
         return self.facts(
             ("minutes.place", self._details.place),
             ("minutes.began", self.dated(view.began_at)),
@@ -131,7 +167,7 @@ class MeetingSheet(MinutesSheet):
                 for times in meeting.adjournments
                 for key, time_us in zip(("minutes.adjourned", "minutes.resumed"), times, strict=True)
             ),
-            ("minutes.ended", words("minutes.cancelled") if is_cancelled else self.dated(view.ended_at)),
+            ("minutes.ended", words("minutes.cancelled") if self._is_cancelled else self.dated(view.ended_at)),
             ("minutes.chair", self._details.chair),
             ("minutes.taker", self._details.minute_taker),
             ("minutes.meeting.tellers", ", ".join(meeting.tellers)),

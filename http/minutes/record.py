@@ -21,10 +21,12 @@ from ...reports.document import MemberCell
 from ...voting.agenda import NO_AGENDA, Agenda, AgendaItem
 from ...voting.counting.heads import is_by_heads
 from ...voting.definitions.draft import ElectionDraft
+from ...voting.open_business import BusinessEntry
 from ...voting.presence import Presence
 from ...voting.remarks import NO_REMARKS, Remarks
 from ...voting.seating.decision import Decision
 from ...voting.weight import Weight
+from ..actions.open_business import open_business_of
 from ..actions.proxies import committee_proxy_list
 from ..actions.scheme import PublicVote, actions_of
 from ..plumbing.problems import Refused
@@ -78,6 +80,7 @@ class MeetingRecord:
 
     `weights` has each member's weight in every vote that they were entitled to, and under "" that on the list.
     `names` has those of the members who came, by their email addresses. `newest` has corrected members' ids.
+    `left_open` is the business that was still due when the meeting ended.
     """
 
     view: MeetingView
@@ -95,6 +98,7 @@ class MeetingRecord:
     tellers: Sequence[str] = ()
     newest: Mapping[str, str] = field(default_factory=dict)
     total_attendance: Presence | None = None
+    left_open: Sequence[BusinessEntry] = ()
 
 
 @dataclass(frozen=True)
@@ -195,6 +199,8 @@ async def _meeting(services: Services, req: Request, user: bytes, election: byte
     written = await services.ask(agenda.agenda_at, services.private, stored.written_at)
     came = await services.ask(total_attendance, stored)
     meeting = MeetingRecord(view, minutes.attended, written, adjournments=adjournments, total_attendance=came)
+    if view.ended_at:
+        meeting = replace(meeting, left_open=(await services.ask(open_business_of, services, stored)).entries)
     shown = {vote.id: vote for vote in view.votes}
     votes = [
         VoteRecord(shown[held.id], held.results, held.by_proxy, held.presence, represented=held.represented)

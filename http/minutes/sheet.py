@@ -35,7 +35,7 @@ from .offices import keeps_one_office
 from .people import proxy_table
 from .record import MinutesRecord, VoteRecord
 from .roll_calls import NamedQuestion, roll_call_tables
-from .votes import VoteWriter, first_rounds_in, note, own_corrections
+from .votes import VoteWriter, first_rounds_in, is_show_of_hands, note, own_corrections
 
 ONLY_KEY = {"e.mixnet": "minutes.trust.only_key"}
 """The messages that differ if one person holds the only key."""
@@ -131,7 +131,11 @@ class MinutesSheet(VoteWriter):
             yield worded(self.words, replace(change, more=[]))
 
     def unopposed_verdict(self, position: UnopposedResult) -> str:
-        return worded(self.words, unopposed_statement(position.decision))
+        statement = unopposed_statement(position.decision)
+        declared = {vote.id for vote in self.record.without_vote if vote.election.declared_at}
+        if statement.key == "decision.unopposed" and position.decision.rounds[0].election in declared:
+            statement = replace(statement, key="minutes.declared")
+        return worded(self.words, statement)
 
     def _roll_calls(self) -> Iterator[NamedQuestion]:
         for vote in self.record.votes:
@@ -224,7 +228,8 @@ class MinutesSheet(VoteWriter):
             influence = self._influence({basis.paper for basis in results.basis})
             sentences = [entered, words("minutes.tellers.trust"), influence]
             yield "charts.paper.label" if election.meeting else "charts.paper.only", " ".join(sentences)
-        if any(warning.cause in ("repeat", "second_round") for warning in results.secrecy):
+        is_comparable = any(warning.cause in ("repeat", "second_round") for warning in results.secrecy)
+        if is_comparable and not is_show_of_hands(vote):
             yield "minutes.secrecy", words("minutes.exposed.repeat")
         influences = {basis.unfinished for basis in results.basis}
         # What could have changed a decision is said beside that decision.

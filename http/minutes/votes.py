@@ -88,12 +88,12 @@ class VoteWriter:
 
     def secrecy(self, vote: VoteRecord) -> str:
         words, results = self.words, vote.results
+        if is_show_of_hands(vote):
+            return words("minutes.hands")
         if is_named_vote(vote.election.scheme):
             return words("minutes.named")
-        if vote.election.meeting and results.accounting.on_paper > slips_in(vote):
-            key = "minutes.secret.hands" if results.accounting.cast or slips_in(vote) else "minutes.hands"
-        else:
-            key = "minutes.secret"
+        has_hands = vote.election.meeting and results.accounting.on_paper > slips_in(vote)
+        key = "minutes.secret.hands" if has_hands else "minutes.secret"
         offline = slips_in(vote) if vote.election.meeting else results.accounting.on_paper
         ballots = results.accounting.cast + offline
         few, alone = (min(count, ballots) for count in exposure_of(vote))  # Those include unfinished votes.
@@ -285,6 +285,12 @@ def note(text: str) -> list[Block]:
 
 def slips_in(vote: VoteRecord) -> int:
     return vote.results.paper.slips if vote.results.paper else 0
+
+
+def is_show_of_hands(vote: VoteRecord) -> bool:
+    """Tells whether it is a vote of a meeting whose ballots were all by hand."""
+    accounting = vote.results.accounting
+    return bool(vote.election.meeting and accounting.on_paper) and not (accounting.cast or slips_in(vote))
 
 
 def offline_form(vote: VoteRecord) -> str:

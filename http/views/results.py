@@ -173,7 +173,7 @@ async def results_of(
     needed, board = await queries.majority_of_nodes(connection), await boards.attesting(connection, row.election)
     issued = await franchises.voted(connection, row.election, only_online=True)
     draft = await services.draft(connection, row)
-    record, family = await load_result(connection, row, draft)
+    record, family = await load_result(connection, row, draft, services.private)
     tally = record.tally
     # Before the count is published, nobody can agree with it.
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]

@@ -120,7 +120,7 @@ class Writer:
         dated = replace(dated, contact=await current_contact(connection, private, row, dated.contact))
         occasion = Occasion(self._post.site, b64(due.election), dated, is_open=due.status == OPEN)
         if due.kind in ("result", "decision"):
-            occasion = await with_result(connection, row, occasion)
+            occasion = await with_result(connection, private, row, occasion)
         if due.kind in CALL_KINDS:
             occasion = await with_call(connection, private, row, occasion)
         elif row.is_meeting:

@@ -72,7 +72,7 @@ class Notifying:
             document = entry.private or b""
         draft = row.with_dates(decode_draft(document))
         occasion = Occasion(self._site, b64(election), draft, is_open=row.status == OPEN)
-        occasion = await with_result(connection, row, occasion)
+        occasion = await with_result(connection, self._private, row, occasion)
         values, head = occasion.values(kind, draft.language), letterhead(draft, await current_branding(connection))
         for user in dict.fromkeys([row.organiser, *ids_in(row.organisers or b"")]):
             account = await queries.account_by_user(connection, user)

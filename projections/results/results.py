@@ -6,7 +6,7 @@ from ...ledger.format.base64url import b64, unb64
 from ...mail.notices import Occasion
 from ...mail.results import OtherOffice
 from ...reports.basis import judged
-from ...reports.decisions import carried_motion
+from ...reports.decisions import carried_motion, carried_rounds
 from ...reports.record import PollFacts, ResultRecord, RulingView, has_shares, ruling_view, rulings_on, vacant_seats_of
 from ...voting.counting.outcome import outcomes_of
 from ...voting.counting.result_types import CountDocument
@@ -18,17 +18,24 @@ from ...voting.presence import is_quorate
 from ...voting.rulings import in_force
 from ...voting.seating.decision_types import Decision, RoundLink
 from ...voting.seating.unopposed import decide_unopposed
-from ...voting.vote_links import amendments_before
+from ...voting.vote_links import amendments_among, amendments_before
+from ..db.private import PrivateReader
 from ..db.rows import Connection, select
 from ..elections import corrections, history, queries
 from ..elections.queries import ElectionRow
 from ..meetings import meetings
+from .amendments import unapplied_amendments
 from .decisions import decided, rulings_of
 from .result_notes import bases_of, silent_voters, standing_notices
 
 
-async def load_result(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> tuple[ResultRecord, Family]:
-    """The record, and the family of rounds from which its decisions were derived."""
+async def load_result(
+    connection: Connection, row: ElectionRow, draft: ElectionDraft, private: PrivateReader | None = None
+) -> tuple[ResultRecord, Family]:
+    """Returns the record, and the family of rounds from which its decisions were derived.
+
+    Without `private`, the record leaves open whether the wording took in the amendments.
+    """
     tally: CountDocument | None = msgspec.json.decode(row.tally) if row.tally else None
     family = await decided(connection, row.election) if tally else Family()
     standings = family.questions(row.election)
@@ -61,6 +68,7 @@ async def load_result(connection: Connection, row: ElectionRow, draft: ElectionD
         basis=bases,
         rounds=[standing.rounds for standing in standings],
         amended=await _is_amended(connection, row, decisions),
+        unapplied_amendment=await _has_unapplied_amendment(connection, private, row, decisions) if private else None,
     )
     return record, family
 
@@ -72,15 +80,29 @@ async def _vacant_seats(connection: Connection, row: ElectionRow, first: RoundLi
 
 
 async def _is_amended(connection: Connection, row: ElectionRow, decisions: list[Decision]) -> bool:
-    if not (row.meeting and (motion := carried_motion(decisions))):
+    if not (row.meeting and (rounds := carried_rounds(decisions))):
         return False
     query = "select election, coalesce(opened_at, 0) from elections where meeting = %b"
-    for amendment in amendments_before(dict(await select(connection, query, (row.meeting,))), unb64(motion)):
+    opened_at = dict(await select(connection, query, (row.meeting,)))
+    for amendment in (amendment for motion in rounds for amendment in amendments_before(opened_at, unb64(motion))):
         standings = (await decided(connection, amendment)).questions(amendment)
         is_carried = carried_motion(standing.decision for standing in standings)
         if is_carried and not await corrections.annulment(connection, amendment):
             return True
     return False
+
+
+async def _has_unapplied_amendment(
+    connection: Connection, private: PrivateReader, row: ElectionRow, decisions: list[Decision]
+) -> bool:
+    """Tells whether the latest round lacked a carried amendment. Drafts are read only if there was an amendment."""
+    if not row.meeting:
+        return False
+    motions = amendments_among(await queries.vote_ids(connection, row.meeting)).values()
+    if {unb64(link.election) for decision in decisions for link in decision.rounds}.isdisjoint(motions):
+        return False
+    unapplied = await unapplied_amendments(connection, private, row.meeting)
+    return any(unb64(decision.rounds[-1].election) in unapplied for decision in decisions)
 
 
 async def _poll(connection: Connection, row: ElectionRow, draft: ElectionDraft, tally: CountDocument) -> PollFacts:
@@ -92,12 +114,12 @@ async def _poll(connection: Connection, row: ElectionRow, draft: ElectionDraft, 
     return PollFacts(row.roll_size, voted, silent_voters(row), has_shares(tally), draft.is_named, has_quorum)
 
 
-async def with_result(connection: Connection, row: ElectionRow, occasion: Occasion) -> Occasion:
+async def with_result(connection: Connection, private: PrivateReader, row: ElectionRow, occasion: Occasion) -> Occasion:
     """The occasion of a mail, with the election's result once it is counted or annulled, or if it needed no vote."""
     is_settled = row.status == TALLIED or not occasion.draft.questions
     if not (is_settled or (row.meeting and await corrections.annulment(connection, row.election))):
         return occasion
-    record, family = await load_result(connection, row, occasion.draft)
+    record, family = await load_result(connection, row, occasion.draft, private)
     return occasion._replace(result=record, other_offices=await _other_offices(connection, family, row.election))
 
 

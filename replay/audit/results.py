@@ -8,7 +8,7 @@ import msgspec
 
 from ...reports.basis import Basis, basis_in
 from ...reports.catalogue import catalogue
-from ...reports.decisions import carried_motion
+from ...reports.decisions import carried_motion, carried_rounds
 from ...reports.record import (
     PollFacts,
     ResultRecord,
@@ -114,10 +114,11 @@ class _Records:
 
     def _is_amended(self, report: ElectionReport) -> bool:
         meeting = self._election(report.election).row.meeting
-        if not (meeting and (motion := carried_motion(report.decision or ()))):
-            return False
+        rounds = carried_rounds(report.decision or ()) if meeting else []
         amendments = (
-            self._reports[name.hex()] for name in amendments_before(self._openings[meeting], bytes.fromhex(motion))
+            self._reports[name.hex()]
+            for motion in rounds
+            for name in amendments_before(self._openings[meeting], bytes.fromhex(motion))
         )
         return any(carried_motion(amendment.decision or ()) and not _annulment(amendment) for amendment in amendments)
 

@@ -156,7 +156,7 @@ async def test_erasing_a_member_leaves_the_links_between_votes(town: Town) -> No
     links = {unb64(item["id"]): (item["amends"], item["repeats"]) for item in (await chair.show())["agenda"]["items"]}
     assert links == {mistake: (b64(roof), None), repeat: (b64(roof), b64(mistake)), roof: (None, None)}
     minutes = await minutes_text(town.organiser, chair.meeting)
-    assert "an amendment to item 1." in minutes and "Carried as amended." in minutes
+    assert "an amendment to item 1." in minutes and "this motion was not changed to include it" in minutes
     assert "The flat of [erased] is damp." in minutes
 
 

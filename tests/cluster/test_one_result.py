@@ -207,17 +207,20 @@ async def outputs(town, chair, vote):
 
 @pytest.mark.parametrize("stands", [True, False])
 async def test_a_repeated_motion_is_carried_as_amended_everywhere_unless_the_amendment_was_annulled(town, stands):
+    """The two audits cannot read the earlier wording, so they only mention the amendment."""
     chair = await meeting_of(town, [1, 1, 1])
     fee = await chair.add_vote(vote_on("Raise the fee?"))
     amendment = await chair.add_vote(vote_on("Make it 60 euros", amends=b64(fee)))
     await hold(town, amendment, [0, 0, 1])
     if not stands:
         await chair.annul(amendment, "Out of order")
+    await town.organiser.amend(fee, vote_on("Raise the fee to 60 euros?"))
     await hold(town, fee, [0, 1, 1])
     repeat = await chair.annul(fee, "Wrong year")
     await hold(town, repeat, [0, 0, 1])
-    for text in await outputs(town, chair, repeat):
-        assert ("Carried as amended." in text) == stands, text
+    texts = await outputs(town, chair, repeat)
+    assert sum("An amendment to this motion had been carried." in text for text in texts) == (2 if stands else 0)
+    assert sum("Carried as amended." in text for text in texts) == (len(texts) - 2 if stands else 0)
 
 
 @pytest.mark.parametrize(

@@ -1,11 +1,13 @@
 """Every lot that eliminated somebody is named, with who drew it, in Python and JavaScript alike."""
 
+import dataclasses
+
 import pytest
 
 from ballot.mail.results import result_paragraphs
 from ballot.reports.catalogue import catalogue
 from ballot.voting.definitions.question import Question
-from ballot.voting.seating.decision import decide_election
+from ballot.voting.seating.decision import LaterRound, decide_election
 from tests.support.decisions import contest, lettered
 from tests.support.statements import page_sentences, record_of, sentences
 
@@ -62,3 +64,30 @@ def test_no_lot_is_claimed_where_all_who_tied_go_on_to_the_runoff():
 def test_a_lot_that_only_gave_terms_says_who_drew_it():
     counted = lettered("approval", "ABC", "2 AB 1 C", seats=2, terms=["long", "short"])
     assert mail_of(decided(counted)).count(WHO_DREW) == 1
+
+
+@pytest.mark.parametrize("method", ["plurality", "irv"])
+def test_a_lot_in_a_vote_without_a_quorum_gave_no_seat(method):
+    void = dataclasses.replace(lettered(method, "AB", "2 A 2 B"), lacks_quorum=True)
+    for winner, loser in ("AB", "BA"):
+        repeat = lettered(method, "AB", f"7 {winner} 1 {loser}")
+        [decision] = decide_election([void], [LaterRound(0, repeat)])
+        assert [seat.name for seat in decision.seats] == [winner] and not decision.by_lot
+        assert "decided by lot" not in mail_of(record_of(void.question, void.result, decision=[decision]))
+    assert "The lot fell to" not in mail_of(decided(void))
+
+
+@pytest.mark.parametrize("chair", ["A", "B"])
+def test_no_lot_is_claimed_where_one_of_two_who_tied_holds_another_office(chair):
+    treasurer = lettered("plurality", "AB", "2 A 2 B", "Treasurer")
+    _, decision = decide_election([lettered("plurality", "AB", f"3 {chair}", "Chair"), treasurer], one_office=True)
+    record = record_of(treasurer.question, treasurer.result, decision=[decision])
+    said = sentences(record, "verdict", "reason", "lead")
+    assert not decision.by_lot and " lot" not in " ".join(said)
+    assert page_sentences([record], "verdict", "reason", "lead") == [said]
+
+
+def test_a_lot_in_a_ranked_further_round_is_reported():
+    void = dataclasses.replace(lettered("irv", "ABCD", "3 A"), lacks_quorum=True)
+    [decision] = decide_election([void], [LaterRound(0, lettered("irv", "ABCD", "7 A 3 BC 3 CD 5 D"))])
+    assert decision.by_lot

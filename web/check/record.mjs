@@ -21,13 +21,13 @@ import { hasShares, signedCount, winnersOf } from "../lib/statements/record.mjs"
 export function recordOf(election, elections) {
   const { tally, corrections, decision, meeting, audited } = election;
   const byId = new Map(elections.map((checked) => [checked.audited.election, checked]));
-  const amendments = byId.get(carriedMotion(election) ?? "")?.amendments ?? [];
+  const amendments = carriedRounds(election).flatMap((link) => byId.get(link.election)?.amendments ?? []);
   return {
     ...election,
     poll: { has_shares: hasShares(tally), has_quorum: election.hasQuorum },
     annulled: annulmentOf(election),
     amended: elections.some(
-      (other) => amendments.includes(other.audited.election) && carriedMotion(other) && !annulmentOf(other),
+      (other) => amendments.includes(other.audited.election) && carriedRounds(other).length && !annulmentOf(other),
     ),
     rounds: audited.rounds,
     rulings: rulingsOn(election, byId),
@@ -41,8 +41,9 @@ export function recordOf(election, elections) {
 /** @param {Checked} election */
 const annulmentOf = ({ corrections }) => corrections.find(({ kind }) => kind === "annulled")?.text;
 
-/** If a vote has carried a motion, the id of the election in which it was first put. @param {Checked} election */
-const carriedMotion = ({ decision }) => decision?.find(({ verdict }) => verdict === "carried")?.rounds?.[0].election;
+/** Returns the rounds in which a motion was put, if a vote has carried one. @param {Checked} election */
+const carriedRounds = ({ decision }) =>
+  (decision ?? []).flatMap(({ verdict, rounds = [] }) => (verdict === "carried" ? rounds : []));
 
 /**
  * The seats that were left off the ballot of this contest. The log links them to it only by its text.

@@ -220,9 +220,9 @@ function questions({ questions: asked, withdrawn, statements = [], one_office: o
   };
   const one = (question, number) => html`
     <section class="card"><h3>${asWritten(question.text)}</h3>${fullText(question.full_text)}<p class="hint">${methodSentence(question, Boolean(meeting))}</p>
-      <ul class="options">${question.options.map(option(question, number))}</ul></section>
+      <ul class="options">${worded(question).options.map(option(question, number))}</ul></section>
   `;
-  return html`<h2>${t("e.questions")}</h2>${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing}${asked.map(worded).map(one)}`;
+  return html`<h2>${t("e.questions")}</h2>${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing}${asked.map(one)}`;
 }
 
 const page = await openPage({

@@ -2,6 +2,7 @@
 
 import { blankMeansAbstain, conditionsOf, listsConditions } from "../lib/counting/conditions.mjs";
 import { traitsOf } from "../lib/counting/traits.mjs";
+import { isYesNo } from "../lib/definitions/yes-no.mjs";
 import { has, locale, t } from "./i18n.mjs";
 
 /** ">1/2", ">=2/3" or 7 as "more than half", "at least 2/3" or "at least 7". @param {string | number} rule */
@@ -64,9 +65,11 @@ export function winningSentences(question, inMeeting = false, inFull = false) {
   const { method, rules = {} } = question;
   const { ticks, sums } = traitsOf(method);
   const mostVotes = ticks && sums && (inFull || rules.further_rounds?.length > 0) && t("rule.most");
+  const yesNo = isYesNo(question) && t("rule.yes_no", { name: question.options[0] });
   const sentences = [
     ...countingSentences(question),
-    majoritySentence({ method, rules }, inMeeting) || mostVotes,
+    yesNo,
+    majoritySentence({ method, rules }, inMeeting) || (!yesNo && mostVotes),
     countedBy(rules),
     ...thresholdSentences(rules, inMeeting),
   ];
@@ -83,9 +86,11 @@ const TIE_MESSAGES = { lot: "rule.ties.lot", open: "rule.ties", decide: "rule.ti
 
 /**
  * Returns the key of the message that tells voters what a tie does. An election without a rule draws lots.
- * @param {any} question @returns {string} Empty for a motion that a tie simply defeats.
+ * @param {any} question @returns {string} Empty where a tie simply means No.
  */
-export function tieMessage({ method, rules = {} }) {
+export function tieMessage(question) {
+  const { method, rules = {} } = question;
+  if (isYesNo(question)) return "";
   if (traitsOf(method).isMotion) return rules.ties ? "rule.ties.decide" : "";
   return TIE_MESSAGES[rules.ties ?? "lot"];
 }
@@ -187,11 +192,12 @@ export function noneLabel({ options, rules }) {
   return label === USUAL_NONE ? t("rule.none") : label;
 }
 
-/** The question with "none of these", or a motion's usual English answers, in the reader's language. */
+/** Returns the question with the product's own answers, such as "none of these", in the reader's language. */
 export function worded(question) {
   const { method, options, rules } = question;
   if (traitsOf(method).isMotion && options.every((name) => has(`answer.${name}`)))
     return { ...question, options: options.map((name) => t(`answer.${name}`)) };
+  if (isYesNo(question)) return { ...question, options: [t("answer.yes_for", { name: options[0] }), t("answer.No")] };
   if (rules?.none_of_these === undefined) return question;
   return { ...question, options: options.map((name, at) => (at === rules.none_of_these ? noneLabel(question) : name)) };
 }

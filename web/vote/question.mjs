@@ -1,6 +1,7 @@
 // One question of the ballot, as its counting method wants it answered. Everything is done by taps.
 
 import { traitsOf } from "../lib/counting/traits.mjs";
+import { isYesNo } from "../lib/definitions/yes-no.mjs";
 import { asWritten, button, choice, notice } from "../ui/components.mjs";
 import { parts, plainDigits, t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
@@ -36,7 +37,7 @@ export function questionView(given) {
     <section class="question card" id=${id} tabindex="-1" role="group" aria-labelledby="${id}-text" aria-describedby="${id}-rule">
       <h2 id="${id}-text"><bdi>${question.text}</bdi></h2>
       ${fullText(question.fullText)}
-      <p class="hint" id="${id}-rule">${rule(asked)}</p>
+      <p class="hint" id="${id}-rule">${rule({ ...asked, question: given.question })}</p>
       ${withdrawn.length ? notice({ kind: "warn", text: parts("vote.withdrawn", { names: asWritten(withdrawn.join(", ")) }) }) : nothing}
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
       ${FORMS[answers.formOf(question)](asked)}
@@ -46,7 +47,7 @@ export function questionView(given) {
 
 /** @param {Asked} asked */
 function rule({ question, shown, inMeeting }) {
-  if (traitsOf(question.method).isMotion) return conditions(question, inMeeting);
+  if (traitsOf(question.method).isMotion || isYesNo(question)) return conditions(question, inMeeting);
   const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);
   const most = Math.min(answers.most(question), shown.length + (question.writeIns ?? 0));
   const how = t(`vote.rule.${form}`, { count: most, best: answers.mostPoints(question) });

@@ -5,6 +5,7 @@ Each module has a port of the same name in `web/lib/statements/`, because the ch
 | Module | What it states |
 | --- | --- |
 | `decision` | The verdict, how the seats were filled, rulings, and what happens next |
+| `amendments` | Whether a motion was amended, and whether its wording shows that |
 | `thresholds` | Majorities, quorums and other conditions |
 | `count` | Withdrawals, written names and figures |
 | `ties` | How each tie was settled, and who drew the lots |
@@ -19,12 +20,13 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from ..record import ResultRecord
+from .amendments import amendment_statements, is_amended
 from .count import count_statements, written_winners
 from .decision import explanations, next_steps, ruling_statements, unopposed_statement, verdict_statement
 from .doubts import doubt_statements
 from .lead import lead_of
 from .model import ResultStatement, in_round, only, phrase, state
-from .rounds import as_withdrawal, round_statements, turnout_statements
+from .rounds import as_withdrawal, rejected_in, round_statements, turnout_statements
 
 
 def statements_of(record: ResultRecord, number: int) -> list[ResultStatement]:
@@ -62,10 +64,13 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
     counts = record.deciding_counts(number)
     written = written_winners(counts[-1])
     vacant = record.vacant_seats[number] if record.vacant_seats else 0
-    verdict = verdict_statement(question, decision, is_amended=_is_amended(record, number), vacant=vacant)
+    verdict = verdict_statement(
+        question, decision, is_amended=is_amended(record, number), vacant=vacant, rejected=rejected_in(record, number)
+    )
     yield replace(verdict, more=[*verdict.more, *written])
     if lead := lead_of(record, number):
         yield state("figure", "lead", lead, *written)
+    yield from amendment_statements(record, number)
     for statement in (*explanations(question, decision), *ruling_statements(record.rulings, number)):
         yield as_withdrawal(record, number, statement)
     yield from doubt_statements(record, number)
@@ -75,10 +80,4 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
             yield from in_round(count.round, [state("figure", "heading", phrase("decision.round", number=count.round))])
         yield from count_statements(record, number, count)
     yield from turnout_statements(record, number)
-    yield from next_steps(counts[-1], decision)
-
-
-def _is_amended(record: ResultRecord, number: int) -> bool:
-    """Whether an amendment was carried, or a further round had another wording. A correction of a draft is neither."""
-    rounds = record.rounds[number] if record.rounds else []
-    return record.amended or len({(held.text, held.full_text) for held in rounds}) > 1
+    yield from next_steps(counts[-1], decision, vacant)

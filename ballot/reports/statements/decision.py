@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 
 from ...voting.counting.seat_rules import is_recounted
 from ...voting.definitions.question import Question
+from ...voting.further_rounds.lone_candidate import is_yes_no
 from ...voting.seating.decision_types import Decision, FurtherCount, OpenTie, PassedOver
 from ...voting.seating.finishing_order import VOID
 from ..basis import DecidingCount
@@ -18,15 +19,18 @@ from .names import bracketed, for_subject, none_label, shortened, votes_of
 
 
 def verdict_statement(
-    question: Question | None, decision: Decision, *, is_amended: bool = False, vacant: int = 0
+    question: Question | None, decision: Decision, *, is_amended: bool = False, vacant: int = 0, rejected: str = ""
 ) -> ResultStatement:
-    """`vacant`: so many seats of the position were not on the ballot, because nobody stood for them."""
+    """`vacant`: so many seats of the position were not on the ballot, because nobody stood for them.
+
+    `rejected` was the only candidate of the last round, and did not win it.
+    """
     if is_amended and decision.verdict == "carried" and _is_motion(decision):
         return state("verdict", "decision", phrase("charts.verdict.amended"))
-    return state("verdict", "decision", *_verdict(question, decision, vacant))
+    return state("verdict", "decision", *_verdict(question, decision, vacant, rejected))
 
 
-def _verdict(question: Question | None, decision: Decision, vacant: int) -> Iterator[Phrase]:
+def _verdict(question: Question | None, decision: Decision, vacant: int, rejected: str) -> Iterator[Phrase]:
     verdict = decision.verdict
     awaits_ruling = verdict == "tied" and bool(decision.tie and decision.tie.decidable)
     if _rejects_candidate(decision):
@@ -55,8 +59,10 @@ def _verdict(question: Question | None, decision: Decision, vacant: int) -> Iter
             yield phrase("charts.verdict.tied")
         elif reason == "no_majority" and _has_lost_leader(decision):
             yield phrase("charts.open.no_majority.remaining")
+        elif reason == "none_of_these" and rejected:
+            yield phrase("charts.open.rejected", name=rejected)
         else:
-            yield from why_open(question, reason, detail)
+            yield from why_open(question, reason, detail, has_winners=bool(decision.seats))
     if vacant and not named:
         yield phrase("decision.vacant")
 
@@ -74,10 +80,14 @@ def _has_lost_leader(decision: Decision) -> bool:
     return any(candidate.name in place for place in leaders for candidate in decision.passed_over)
 
 
-def why_open(question: Question | None, reason: str, detail: str = "") -> list[Phrase]:
+def why_open(question: Question | None, reason: str, detail: str = "", *, has_winners: bool = False) -> list[Phrase]:
     """Why a seat is open. Nothing for a verdict that gives no reason."""
     if reason in ("elected", "nobody", "carried", "not_carried"):
         return []
+    if reason == "no_majority" and has_winners:
+        return [phrase("charts.open.no_majority.others")]
+    if reason == "none_of_these" and question and is_yes_no(question):
+        return [phrase("charts.open.rejected", name=question.options[0])]
     area = "verdict" if reason in VOID else "open"
     return [phrase(f"charts.{area}.{reason}", name=none_label(question), detail=detail)]
 
@@ -192,7 +202,7 @@ def _reserves(question: Question, decision: Decision) -> Iterator[Phrase]:
     yield from (_tie(tie, decision) for tie in ties)
 
 
-def next_steps(last: DecidingCount, decision: Decision) -> Iterator[ResultStatement]:
+def next_steps(last: DecidingCount, decision: Decision, vacant: int = 0) -> Iterator[ResultStatement]:
     """What it takes to settle whatever is still open after the `last` count.
 
     If a ruling has called for a new vote, the verdict says so. That vote is no runoff.
@@ -209,6 +219,8 @@ def next_steps(last: DecidingCount, decision: Decision) -> Iterator[ResultStatem
         yield state("reason", "next", phrase("charts.open.new_vote"))
     elif decision.verdict == "not_carried" and is_latest and "further_rounds" in last.question.rules:
         yield state("reason", "next", phrase("decision.next.repeat"))
+    if vacant and any(gap.next_step != "new_election" for gap in decision.unfilled):
+        yield state("reason", "next", phrase("decision.next.vacant"))
 
 
 def ruling_statements(rulings: Iterable[RulingView], number: int) -> Iterator[ResultStatement]:

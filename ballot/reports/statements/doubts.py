@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+from ...voting.counting.at_opening import Verdict
+from ...voting.seating.decision_types import Decision
 from ..influence import Influence
 from ..record import ResultRecord
 from .model import Phrase, ResultStatement, phrase, state
@@ -14,7 +16,7 @@ def doubt_statements(record: ResultRecord, number: int) -> Iterator[ResultStatem
     if record.poll.has_quorum is False and record.decision_of(number).verdict != "no_quorum":
         yield state("warning", "doubt", phrase("charts.quorum.absent"))
     if record.at_opening and (other := record.at_opening[number]):
-        verdict = phrase(f"charts.{OTHER_VERDICTS.get(other.verdict, 'verdict')}.{other.verdict}")
+        verdict = _other_verdict(other.verdict, record.decision_of(number))
         yield state("warning", "doubt", phrase(f"charts.opening.{other.of}", voters=other.voters, verdict=verdict))
     if count := record.poll.unfinished:
         influence = record.basis_of(number).unfinished
@@ -22,6 +24,15 @@ def doubt_statements(record: ResultRecord, number: int) -> Iterator[ResultStatem
             yield state("warning", "doubt", phrase("decision.unfinished", count=count))
         else:
             yield state("figure", "trust", phrase("decision.unfinished.count", count=count), effect_of(influence))
+
+
+def _other_verdict(verdict: Verdict, decision: Decision) -> Phrase:
+    """A motion's decision has an order only if a Yes elects somebody."""
+    if verdict == "carried" and decision.order:
+        return phrase("charts.elected", names=decision.order[0][0], count=1)
+    if verdict == "not_carried" and decision.order:
+        return phrase("charts.not_elected", name=decision.order[0][0])
+    return phrase(f"charts.{OTHER_VERDICTS.get(verdict, 'verdict')}.{verdict}")
 
 
 def effect_of(influence: Influence) -> Phrase:

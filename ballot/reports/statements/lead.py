@@ -3,6 +3,7 @@
 from decimal import Decimal
 
 from ...voting.counting.traits import traits_of
+from ...voting.further_rounds.lone_candidate import is_yes_no
 from ..basis import DecidingCount
 from ..record import ResultRecord
 from .count import counts_shares
@@ -18,6 +19,8 @@ def lead_of(record: ResultRecord, number: int) -> Phrase | None:
     if len(winners) != 1 or decision.open_seats or record.basis_of(number).counts:
         return None
     if [(seat.name, seat.term) for seat in decision.seats] != [(winners[0], None)]:
+        return None
+    if is_yes_no(count.question) or (count.decisive_lots and not decision.by_lot):
         return None
     if count.question.grades and counts_shares(record, count.question):
         return None  # Its sentence speaks of half of the voters.

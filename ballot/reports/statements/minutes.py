@@ -29,7 +29,12 @@ def interim_statement(count: DecidingCount, decision: Decision) -> ResultStateme
     """What came of a round that another followed."""
     winners = _seated_by(count, decision)
     phrases = [phrase(for_subject("minutes.round.elected", count.question), names=listed(winners))] if winners else []
-    reasons = why_open(count.question, count.outcome.verdict)
+    if winners and (open_seats := min(count.outcome.open_seats, count.question.seats - len(winners))) > 0:
+        phrases.append(phrase(for_subject("minutes.round.open", count.question), count=open_seats))
+    if count.outcome.verdict == "no_majority" and not set(winners).issuperset(count.winners):
+        reasons = [phrase("charts.open.no_majority.remaining")]
+    else:
+        reasons = why_open(count.question, count.outcome.verdict, has_winners=bool(winners))
     return state("reason", "decision", *phrases, *reasons, phrase("minutes.round.followed"))
 
 

@@ -6,6 +6,7 @@ from decimal import Decimal
 from ...voting.counting.conditions import none_of
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.question import Question
+from ...voting.further_rounds.lone_candidate import is_yes_no
 from .model import Enumeration, Phrase, RequiredShare, Value, listed, phrase
 
 USUAL_NONE = "None of these"
@@ -23,7 +24,13 @@ def for_unit(key: str, has_shares: bool) -> str:
 
 
 def option_name(question: Question, option: int) -> Value:
-    """The product's own words are translated, and all others stay as they were written."""
+    """Labels an option as an answer. The product's own words are translated, and all others stay as written."""
+    if is_yes_no(question) and option == 0:
+        return phrase("answer.yes_for", name=question.options[0])
+    return _name_in_sentence(question, option)
+
+
+def _name_in_sentence(question: Question, option: int) -> Value:
     if option == question.other:
         return phrase("charts.other")
     if option == none_of(question):
@@ -34,10 +41,12 @@ def option_name(question: Question, option: int) -> Value:
 
 
 def option_list(question: Question, options: Iterable[int]) -> Enumeration:
-    return listed(option_name(question, option) for option in options)
+    return listed(_name_in_sentence(question, option) for option in options)
 
 
 def none_label(question: Question | None) -> Value:
+    if question and is_yes_no(question):
+        return phrase("answer.No")
     label = question.options[option] if question and (option := none_of(question)) is not None else USUAL_NONE
     return phrase("rule.none") if label == USUAL_NONE else label
 

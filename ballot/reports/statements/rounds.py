@@ -36,6 +36,17 @@ def turnout_statement(poll: PollFacts) -> ResultStatement:
     return state("figure", "turnout", phrase("charts.turnout.sum", count=poll.voted, roll=poll.entitled, share=share))
 
 
+def rejected_in(record: ResultRecord, number: int) -> str:
+    """Returns the only candidate of the last further round, if the voters did not give her a seat."""
+    rounds = record.rounds[number] if record.rounds else []
+    if not rounds or len(rounds[-1].candidates) != 1:
+        return ""
+    [name] = rounds[-1].candidates
+    decision = record.decision_of(number)
+    others = [*(seat.name for seat in decision.seats), *(candidate.name for candidate in decision.passed_over)]
+    return "" if name in others else name
+
+
 def as_withdrawal(record: ResultRecord, number: int, statement: ResultStatement) -> ResultStatement:
     """A withdrawal between two rounds is recorded as declining, although there was no office to decline yet."""
     if statement.key != "decision.passed.declined" or number >= len(record.questions):

@@ -6,7 +6,9 @@ from decimal import Decimal
 from ...voting.counting.conditions import none_of
 from ...voting.counting.outcome import Tie
 from ...voting.definitions.question import Question
+from ...voting.further_rounds.lone_candidate import is_yes_no
 from ..basis import DecidingCount
+from ..decisions import departed
 from ..record import ResultRecord
 from .model import Phrase, ResultStatement, listed, phrase, state
 from .names import for_unit, option_list
@@ -18,7 +20,9 @@ def tie_statements(
     record: ResultRecord, number: int, count: DecidingCount, *, has_shares: bool
 ) -> list[ResultStatement]:
     """Names every tie that decided a seat, and every lot. The decision states the ties that are left to a ruling."""
-    statements = list(_settled(count, has_decision=bool(record.decision), has_shares=has_shares))
+    if is_yes_no(count.question):
+        return []  # The verdict says that a tie is not enough.
+    statements = list(_settled(record, number, count, has_shares))
     if for_runoff := _lot_for_runoff(record, number, count):
         statements.append(state("reason", "count", for_runoff))
     decision = record.decision_of(number)
@@ -28,10 +32,15 @@ def tie_statements(
     return statements
 
 
-def _settled(count: DecidingCount, *, has_decision: bool, has_shares: bool) -> Iterator[ResultStatement]:
+def _settled(record: ResultRecord, number: int, count: DecidingCount, has_shares: bool) -> Iterator[ResultStatement]:
     question = count.question
+    decision = record.decision_of(number)
+    # Under the seating rules of version 0.4, `by_lot` can be false again once the lot's winner has left.
+    lot_gave_seat = decision.by_lot or not set(departed(decision)).isdisjoint(count.winners)
     for tie in count.outcome.ties:
-        if tie.broken_by in ("open", "ruling") and has_decision:
+        if tie.broken_by in ("open", "ruling") and record.decision:
+            continue
+        if tie.decisive and _is_drawn(question, tie) and not (tie.leaves or lot_gave_seat):
             continue
         has_loser = tie.leaves or not set(tie.options).issubset(count.outcome.winners)
         if tie.decisive or tie.broken_by == "open" or (has_loser and _is_drawn(question, tie)):

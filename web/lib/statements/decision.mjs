@@ -2,6 +2,7 @@
 // A decision: who holds the office or whether the motion stands, how that came about, and what happens next.
 
 import { isRecounted } from "../counting/conditions.mjs";
+import { isYesNo } from "../definitions/yes-no.mjs";
 import { listed, phrase, state } from "./model.mjs";
 import { bracketed, forSubject, noneLabel, shortened, votesOf } from "./names.mjs";
 import { roundsHeld } from "./record.mjs";
@@ -17,19 +18,24 @@ export const VOID = ["no_quorum", "undecided"];
 
 /**
  * `vacant`: so many seats of the position were not on the ballot, because nobody stood for them.
+ * `rejected` was the only candidate of the last round, and did not win it.
  * @param {Partial<Question>} question @param {Decision} decision
  */
-export function verdictStatement(question, decision, { isAmended = false, vacant = 0 } = {}) {
+export function verdictStatement(question, decision, { isAmended = false, vacant = 0, rejected = "" } = {}) {
   if (isAmended && decision.verdict === "carried" && isMotion(decision))
     return state("verdict", "decision", phrase("charts.verdict.amended"));
-  return state("verdict", "decision", ...verdictOn(question, decision, vacant));
+  return state("verdict", "decision", ...verdictOn(question, decision, vacant, rejected));
 }
+
+/** @param {Decision} decision */
+export const departed = ({ passed_over: passedOver = [] }) =>
+  passedOver.filter(({ reason }) => DEPARTURES.includes(reason)).map(({ name }) => name);
 
 /** Whether a candidate has lost a vote of Yes and No. @param {Decision} decision */
 const rejectsCandidate = ({ verdict, order = [] }) => verdict === "not_carried" && order.length > 0;
 
-/** @param {Partial<Question>} question @param {Decision} decision @param {number} vacant */
-function* verdictOn(question, decision, vacant) {
+/** @param {Partial<Question>} question @param {Decision} decision @param {number} vacant @param {string} rejected */
+function* verdictOn(question, decision, vacant, rejected) {
   const { verdict, seats = [], open_seats: open = 0, unfilled = [], order = [] } = decision;
   const awaitsRuling = verdict === "tied" && decision.tie?.decidable;
   if (rejectsCandidate(decision)) {
@@ -54,13 +60,22 @@ function* verdictOn(question, decision, vacant) {
   for (const { reason, detail = "" } of gaps) {
     if (awaitsRuling && reason === "tied") yield phrase("charts.verdict.tied");
     else if (reason === "no_majority" && hasLostLeader(decision)) yield phrase("charts.open.no_majority.remaining");
-    else if (!["elected", "nobody"].includes(reason))
-      yield phrase(`charts.${VOID.includes(reason) ? "verdict" : "open"}.${reason}`, {
-        name: noneLabel(question),
-        detail,
-      });
+    else if (reason === "none_of_these" && rejected) yield phrase("charts.open.rejected", { name: rejected });
+    else if (!["elected", "nobody"].includes(reason)) yield whyOpen(question, reason, detail, seats.length > 0);
   }
   if (vacant && !named.length) yield phrase("decision.vacant");
+}
+
+/** @param {Partial<Question>} question @param {string} reason @param {string} detail @param {boolean} hasWinners */
+function whyOpen(question, reason, detail, hasWinners) {
+  const { method = "", options = [] } = question;
+  if (reason === "no_majority" && hasWinners) return phrase("charts.open.no_majority.others");
+  if (reason === "none_of_these" && isYesNo({ ...question, method, options }))
+    return phrase("charts.open.rejected", { name: options[0] });
+  return phrase(`charts.${VOID.includes(reason) ? "verdict" : "open"}.${reason}`, {
+    name: noneLabel(question),
+    detail,
+  });
 }
 
 /** @param {Partial<Decision>} decision */
@@ -215,7 +230,7 @@ function* reserves({ method, rules = {} }, decision) {
  * If a ruling has called for a new vote, the verdict says so. That vote is no runoff.
  * @param {Count} last @param {Decision} decision
  */
-export function* nextSteps(last, decision) {
+export function* nextSteps(last, decision, vacant = 0) {
   const { verdict, tie, unfilled = [], runoff = [] } = decision;
   const needsRound = verdict !== "new_vote" && unfilled.some((gap) => gap.next_step === "further_round");
   const isLatest = last.round >= roundsHeld(decision);
@@ -226,6 +241,8 @@ export function* nextSteps(last, decision) {
   else if (needsRound) yield state("reason", "next", phrase("charts.open.new_vote"));
   else if (verdict === "not_carried" && isLatest && last.question.rules?.further_rounds)
     yield state("reason", "next", phrase("decision.next.repeat"));
+  if (vacant && unfilled.some((gap) => gap.next_step !== "new_election"))
+    yield state("reason", "next", phrase("decision.next.vacant"));
 }
 
 /**

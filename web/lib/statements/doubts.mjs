@@ -15,7 +15,7 @@ export function* doubtStatements(record, number) {
     yield state("warning", "doubt", phrase("charts.quorum.absent"));
   const other = others?.[number];
   if (other) {
-    const verdict = phrase(`charts.${OTHER_VERDICTS[other.verdict] ?? "verdict"}.${other.verdict}`);
+    const verdict = otherVerdict(other.verdict, decisionOf(record, number));
     yield state("warning", "doubt", phrase(`charts.opening.${other.of}`, { voters: other.voters, verdict }));
   }
   const count = poll?.unfinished;
@@ -23,6 +23,17 @@ export function* doubtStatements(record, number) {
   const influence = basis?.[number]?.unfinished ?? "unknown";
   if (influence === "possible") yield state("warning", "doubt", phrase("decision.unfinished", { count }));
   else yield state("figure", "trust", phrase("decision.unfinished.count", { count }), effectOf(influence));
+}
+
+/**
+ * A motion's decision has an order only if a Yes elects somebody.
+ * @param {string} verdict @param {import("./record.mjs").Decision} decision
+ */
+function otherVerdict(verdict, { order = [] }) {
+  const nominee = order[0]?.[0];
+  if (verdict === "carried" && nominee) return phrase("charts.elected", { names: nominee, count: 1 });
+  if (verdict === "not_carried" && nominee) return phrase("charts.not_elected", { name: nominee });
+  return phrase(`charts.${OTHER_VERDICTS[verdict] ?? "verdict"}.${verdict}`);
 }
 
 /** It follows a sentence that names the votes. @param {keyof typeof EFFECTS} influence */

@@ -1,13 +1,14 @@
 // @ts-check
 // Turns the record of a result into statements. It is the port of `ballot/reports/statements/`, module by module.
 
+import { amendmentStatements, isAmended } from "./amendments.mjs";
 import { countStatements, writtenWinners } from "./count.mjs";
 import { explanations, nextSteps, rulingStatements, unopposedStatement, verdictStatement } from "./decision.mjs";
 import { doubtStatements } from "./doubts.mjs";
 import { leadOf } from "./lead.mjs";
 import { only, phrase, state } from "./model.mjs";
 import { decidingCounts, decisionOf, roundsHeld, signedCount } from "./record.mjs";
-import { asWithdrawal, roundStatements, turnoutStatements } from "./rounds.mjs";
+import { asWithdrawal, rejectedIn, roundStatements, turnoutStatements } from "./rounds.mjs";
 
 /**
  * @import { Statement } from "./model.mjs"
@@ -52,10 +53,12 @@ function* decided(record, number) {
   const last = counts[counts.length - 1];
   const written = writtenWinners(last);
   const vacant = record.vacant_seats?.[number];
-  const verdict = verdictStatement(question, decision, { isAmended: isAmended(record, number), vacant });
+  const rejected = rejectedIn(record, number);
+  const verdict = verdictStatement(question, decision, { isAmended: isAmended(record, number), vacant, rejected });
   const lead = leadOf(record, number);
   yield { ...verdict, more: [...verdict.more, ...written] };
   if (lead) yield state("figure", "lead", lead, ...written);
+  yield* amendmentStatements(record, number);
   for (const statement of [...explanations(question, decision), ...rulingStatements(record.rulings ?? [], number)])
     yield asWithdrawal(record, number, statement);
   yield* doubtStatements(record, number);
@@ -67,14 +70,5 @@ function* decided(record, number) {
     yield* countStatements(record, number, count);
   }
   yield* turnoutStatements(record, number);
-  yield* nextSteps(last, decision);
-}
-
-/**
- * Whether an amendment was carried, or a further round had another wording. A correction of a draft is neither.
- * @param {ResultRecord} record @param {number} number
- */
-function isAmended({ amended, rounds }, number) {
-  const [first, ...later] = rounds?.[number] ?? [];
-  return amended || later.some((held) => held.text !== first.text || held.full_text !== first.full_text);
+  yield* nextSteps(last, decision, vacant);
 }

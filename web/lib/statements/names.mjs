@@ -2,6 +2,7 @@
 // What statements call options, seats and majorities, and how they give figures, which can have nine decimals.
 
 import { traitsOf } from "../counting/traits.mjs";
+import { isYesNo } from "../definitions/yes-no.mjs";
 import { listed, phrase, requiredShare } from "./model.mjs";
 
 /**
@@ -25,10 +26,16 @@ export const forUnit = (key, hasShares = false) => (hasShares ? `${key}.shares` 
 export const candidatesOf = ({ options, declared = [] }) => [...options, ...declared];
 
 /**
- * The product's own words are translated, and all others stay as they were written.
+ * Labels an option as an answer. The product's own words are translated, and all others stay as written.
  * @param {Question} question @param {number} option @returns {Value}
  */
 export function optionName(question, option) {
+  if (isYesNo(question) && option === 0) return phrase("answer.yes_for", { name: question.options[0] });
+  return nameInSentence(question, option);
+}
+
+/** @param {Question} question @param {number} option @returns {Value} */
+function nameInSentence(question, option) {
   const name = candidatesOf(question)[option];
   if (name === undefined) return phrase("charts.other");
   if (option === question.rules?.none_of_these) return noneLabel(question);
@@ -38,11 +45,12 @@ export function optionName(question, option) {
 }
 
 /** @param {Question} question @param {number[]} options */
-export const optionList = (question, options) => listed(options.map((option) => optionName(question, option)));
+export const optionList = (question, options) => listed(options.map((option) => nameInSentence(question, option)));
 
 /** @param {Partial<Question>} question */
-export function noneLabel({ options, rules }) {
-  const label = options?.[Number(rules?.none_of_these)] ?? USUAL_NONE;
+export function noneLabel({ method = "", options = [], rules, write_ins }) {
+  if (isYesNo({ method, options, rules, write_ins })) return phrase("answer.No");
+  const label = options[Number(rules?.none_of_these)] ?? USUAL_NONE;
   return label === USUAL_NONE ? phrase("rule.none") : label;
 }
 

@@ -34,6 +34,17 @@ export function* turnoutStatements(record, number) {
 }
 
 /**
+ * Returns the only candidate of the last further round, if the voters did not give her a seat.
+ * @param {ResultRecord} record @param {number} number
+ */
+export function rejectedIn(record, number) {
+  const candidates = record.rounds?.[number]?.at(-1)?.candidates ?? [];
+  if (candidates.length !== 1) return "";
+  const { seats = [], passed_over: passedOver = [] } = decisionOf(record, number);
+  return [...seats, ...passedOver].some(({ name }) => name === candidates[0]) ? "" : candidates[0];
+}
+
+/**
  * A withdrawal between two rounds is recorded as declining, although there was no office to decline yet.
  * @param {ResultRecord} record @param {number} number @param {Statement} statement
  */

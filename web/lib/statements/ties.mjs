@@ -1,6 +1,8 @@
 // @ts-check
 // How the ties of one count were settled, and who drew the lots.
 
+import { isYesNo } from "../definitions/yes-no.mjs";
+import { departed } from "./decision.mjs";
 import { listed, phrase, state } from "./model.mjs";
 import { candidatesOf, forUnit, optionList } from "./names.mjs";
 import { decisionOf, roundsHeld, winnersOf } from "./record.mjs";
@@ -18,7 +20,8 @@ const TIE_BREAKS = { majority_value: "grades", earlier_round: "earlier" };
  * @param {ResultRecord} record @param {number} number @param {Count} count @param {boolean} hasShares
  */
 export function tieStatements(record, number, count, hasShares) {
-  const statements = [...settled(count, Boolean(record.decision), hasShares)];
+  if (isYesNo(count.question)) return []; // The verdict says that a tie is not enough.
+  const statements = [...settled(record, number, count, hasShares)];
   const forRunoff = lotForRunoff(record, number, count);
   if (forRunoff) statements.push(state("reason", "count", forRunoff));
   const decision = decisionOf(record, number);
@@ -30,10 +33,15 @@ export function tieStatements(record, number, count, hasShares) {
   return statements;
 }
 
-/** @param {Count} count @param {boolean} hasDecision @param {boolean} hasShares */
-function* settled({ question, outcome }, hasDecision, hasShares) {
+/** @param {ResultRecord} record @param {number} number @param {Count} count @param {boolean} hasShares */
+function* settled(record, number, count, hasShares) {
+  const { question, outcome } = count;
+  const decision = decisionOf(record, number);
+  // Under the seating rules of version 0.4, `by_lot` can be false again once the lot's winner has left.
+  const lotGaveSeat = decision.by_lot || departed(decision).some((name) => winnersOf(count).includes(name));
   for (const tie of outcome.ties) {
-    if (["open", "ruling"].includes(tie.broken_by) && hasDecision) continue;
+    if (["open", "ruling"].includes(tie.broken_by) && record.decision) continue;
+    if (tie.decisive && isDrawn(question, tie) && !(tie.leaves || lotGaveSeat)) continue;
     const hasLoser = tie.leaves || tie.options.some((option) => !outcome.winners.includes(option));
     if (tie.decisive || tie.broken_by === "open" || (hasLoser && isDrawn(question, tie)))
       yield state("reason", "count", tiePhrase(question, tie, hasShares));

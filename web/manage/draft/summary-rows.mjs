@@ -3,6 +3,7 @@
 
 import { countSentence } from "../../e/state.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
+import { isYesNo } from "../../lib/definitions/yes-no.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
@@ -26,7 +27,8 @@ import { keptList } from "./keep.mjs";
 function contestLine(contest, isFurtherRound) {
   const question = questionOf(contest);
   const notes = [];
-  if (isFurtherRound && !traitsOf(contest.method).isMotion)
+  if (isYesNo(question)) notes.push(t("rule.yes_no", { name: question.options[0] }));
+  else if (isFurtherRound && !traitsOf(contest.method).isMotion)
     notes.push(t("second.between", { names: worded(question).options.join(", ") }));
   if (["needs", "of", "conditions"].some((rule) => rule in contest.rules)) notes.push(majoritySentence(question));
   return html`<div>${asWritten(contest.text)} ${notes.map((note) => html`<div class="small soft">${note}</div>`)}</div>`;

@@ -4,6 +4,7 @@
 import { blankMeansAbstain, isFor } from "../../lib/counting/conditions.mjs";
 import { STARS } from "../../lib/counting/forms.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
+import { isYesNo } from "../../lib/definitions/yes-no.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { branding, logo } from "../../ui/branding.mjs";
 import { asWritten } from "../../ui/components.mjs";
@@ -40,17 +41,24 @@ function instruction(question, say) {
 
 /** @param {Schemas["Question"]} question @param {Words} say */
 function tieRule(question, say) {
+  if (isYesNo(question)) return say("rule.yes_no", { name: question.options[0] });
   const key = tieMessage(question);
   return key && say(key);
+}
+
+/** @param {Schemas["Question"]} question @param {Words} say */
+function answers(question, say) {
+  if (isYesNo(question)) return [say("answer.yes_for", { name: question.options[0] }), say("answer.No")];
+  const options = question.options.map((name, at) =>
+    at === question.rules?.none_of_these && name === USUAL_NONE ? say("rule.none") : name,
+  );
+  return blankMeansAbstain(question) ? [...options, say("answer.Abstain")] : options;
 }
 
 /** @param {Schemas["Question"]} question @param {number[]} withdrawn Their options. @param {Words} say */
 function lines(question, withdrawn, say) {
   const { grades = [], write_ins: writeIns = 0 } = question;
-  const options = question.options.map((name, at) =>
-    at === question.rules?.none_of_these && name === USUAL_NONE ? say("rule.none") : name,
-  );
-  if (blankMeansAbstain(question)) options.push(say("answer.Abstain"));
+  const options = answers(question, say);
   const box = html`<span class="box ${takesTotals(question) || grades.length ? "round" : ""}"></span>`;
   /** @param {string} name @param {number} at */
   const label = (name, at) =>

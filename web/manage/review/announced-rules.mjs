@@ -3,6 +3,7 @@
 
 import { conditionsOf, isOnMainCount, readShare } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
+import { isYesNo } from "../../lib/definitions/yes-no.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { amount, seatSentences, winningSentences } from "../../ui/rules.mjs";
 import { tieSentence } from "../contests/ties.mjs";
@@ -51,7 +52,8 @@ function motionTieSentence(question, isAboutNominee) {
  */
 export function announcedRules(question, isAboutNominee) {
   const { method, rules, groups = [] } = question;
-  const tie = traitsOf(method).isMotion ? motionTieSentence(question, isAboutNominee) : tieSentence({ method, rules });
+  const electionTie = isYesNo(question) ? t("review.tie.nominee") : tieSentence({ method, rules });
+  const tie = traitsOf(method).isMotion ? motionTieSentence(question, isAboutNominee) : electionTie;
   const rows = [
     [t("review.who"), groups.length ? t("review.groups", { names: groups.join(", ") }) : ""],
     [t("review.rule"), ruleSentence(question)],

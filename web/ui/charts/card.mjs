@@ -5,7 +5,7 @@ import { traitsOf } from "../../lib/counting/traits.mjs";
 import { countsShares, countTitle } from "../../lib/statements/count.mjs";
 import { statementsOf } from "../../lib/statements/index.mjs";
 import { headline, only, without } from "../../lib/statements/model.mjs";
-import { forUnit, percentBeside } from "../../lib/statements/names.mjs";
+import { candidatesOf, forUnit, percentBeside } from "../../lib/statements/names.mjs";
 import { decidingCounts, furtherCounts, signedCount } from "../../lib/statements/record.mjs";
 import { asWritten, notice } from "../components.mjs";
 import { t } from "../i18n.mjs";
@@ -38,7 +38,7 @@ export function storiesOf(record) {
         annulled,
       };
       if (annulled) return { ...marked(story, []), isChanged: true };
-      return decision ? beside(story, decision, round, hasVacancy) : story;
+      return decision ? beside(story, decision, { round, hasVacancy, candidates: candidatesOf(question) }) : story;
     };
     const counts = annulled ? [signed] : decidingCounts(record, number);
     const titled = (count) => ({ ...chartOf(count), label: textOf(countTitle(count, decision)) });
@@ -64,10 +64,10 @@ function marked(story, holders) {
 }
 
 /** One count beside the decision. Whoever won a seat only after this `round`, or in a later recount, is not marked in it. */
-function beside(story, decision, round, hasVacancy) {
+function beside(story, decision, { round, hasVacancy, candidates }) {
   const { outcome, names } = story;
   const holders = decision.seats.flatMap((seat) =>
-    seat.round > round || (hasVacancy && seat.replaces) ? [] : [seat.name],
+    seat.round > round || (hasVacancy && seat.replaces) ? [] : [names[candidates.indexOf(seat.name)] ?? seat.name],
   );
   const hasSameWinners =
     holders.length === outcome.winners.length && outcome.winners.every((option) => holders.includes(names[option]));
