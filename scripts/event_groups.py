@@ -17,7 +17,7 @@ GROUPS = {
         board publishing release counting count count_gate TallyAttested
         lost_keys giving_up ending annulment rulings remarks ElectionConcluded
     """,
-    "meetings": "meetings agenda adjournment roll_call guests exclusions retraction tellers",
+    "meetings": "meetings agenda adjournment roll_call guests exclusions retraction tellers unopposed",
     "mail": "mail reminders nomination_mail",
     "records": "retention erasing erasing_voters NominationsErased VotersKept ArchiveChanged",
     "servers": "nodes accounts api_keys TrusteeKeyOffered IdentityKeyEnrolled BrandingSet",

@@ -34,6 +34,7 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
     """`debated` is the item that the room is shown. That ends when another vote than `last_vote` opens.
 
     `printed_at`: the newest entry when letters with the agenda were printed. `tellers`: their accounts and names.
+    `shown`: the items that the room was shown before the one under debate.
     """
 
     place: str = ""
@@ -45,6 +46,7 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
     printed_at: int = 0
     tellers: tuple[tuple[bytes, str], ...] = ()
     substitutions: tuple[Substitution, ...] = ()
+    shown: tuple[bytes, ...] = ()
 
     def item(self, name: bytes) -> AgendaItem | None:
         return next((item for item in self.items if item.id == name), None)
@@ -63,6 +65,16 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
         items = tuple(new if item.id == new.id else item for item in self.items)
         return replace(self, items=items if self.item(new.id) else (*items, new))
 
+    def with_debate(self, item: bytes, last_vote: bytes) -> "Agenda":
+        """Shows this item to the room, or none if it is empty."""
+        shown = tuple(dict.fromkeys([*self.shown, self.debated])) if self.debated not in (b"", item) else self.shown
+        return replace(self, debated=item, last_vote=last_vote if item else b"", shown=shown)
+
+    def reached(self, held: Set[bytes]) -> int:
+        """Counts the items up to the last one that was `held` or shown."""
+        passed = {*held, *self.shown, self.debated}
+        return max((number for number, item in enumerate(self.items, 1) if item.id in passed), default=0)
+
     def with_next(self, named: Sequence[bytes], held: Set[bytes]) -> "Agenda":
         """The `named` items come next: after the votes that were `held`, and the items that the meeting has passed.
 
@@ -70,8 +82,7 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
         >>> [item.id for item in agenda.with_next([b"d"], {b"b"}).items]
         [b'a', b'b', b'd', b'c']
         """
-        reached = max((at for at, item in enumerate(self.items) if item.id in {*held, self.debated}), default=-1)
-        passed = {item.id for item in self.items[: reached + 1] if item.id in held or not item.is_vote}
+        passed = {item.id for item in self.items[: self.reached(held)] if item.id in held or not item.is_vote}
         places = {name: place for place, name in enumerate(named)}
 
         def rank(item: AgendaItem) -> int:

@@ -43,8 +43,10 @@ from .election.retraction import RetractAttendance
 from .election.roll import AddVoters, ChangeVoter, ListRoll, NewVoter
 from .election.roll_edits import EditRoll, VoterEdit
 from .election.rulings import MakeRuling, RuleOnUnopposed, TakeRulingBack, TakeUnopposedRulingBack
+from .election.show_of_hands import OpenByHand, TickBatch
 from .election.tellers import AppointTeller
 from .election.trustees import InviteTrustee, WithdrawTrustee
+from .election.unopposed import DeclareUnopposed, DropUnopposed
 from .election.vote_opening import CallRoll, OpenMeetingVote
 from .election.voting_codes import GiveCodes
 from .election.withdrawals import WithdrawCandidate

@@ -71,12 +71,14 @@ def _require_valid(view: View, happenings: Sequence[Happening], now_us: int) -> 
     It also refuses an event with an objection, a fault that audits report but that does not void the entry.
     """
     state = _Overlay(view)
-    for index, happening in enumerate(happenings, MOST // 2):  # These indexes lie after every real entry.
-        enforce(state, happening.event, now_us)
-        for objection in objections(state, happening.event, now_us):
+    for offset, happening in enumerate(happenings):
+        index = MOST // 2 + offset  # It lies after every real entry.
+        time_us = now_us + offset  # No two entries have the same time.
+        enforce(state, happening.event, time_us)
+        for objection in objections(state, happening.event, time_us):
             raise objection
         digest = private_digest(happening.private, happening.salt) if happening.salt else b""
-        entry = entry_of((index, 0, now_us), happening.kind, b"", digest, b"", happening.public)
+        entry = entry_of((index, 0, time_us), happening.kind, b"", digest, b"", happening.public)
         try:
             read_event(entry)
         except EventError as error:

@@ -6,7 +6,7 @@ No rule can do this, because it takes the derived decision. `projections/engine/
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
-from itertools import chain, repeat
+from itertools import chain, count, repeat
 
 import msgspec
 from msgspec.structs import asdict, replace
@@ -17,8 +17,11 @@ from ..ledger.format.base64url import b64
 from ..ledger.format.frame import frame_hash
 from . import tables as t
 from .commands import Command
+from .contests.offices import counted_offices, require_no_office_holder
+from .contests.sources import BallotSources
 from .decide import decide, reads
 from .definitions.definition import Definition
+from .definitions.draft import ElectionDraft, decode_draft
 from .definitions.one_office import nominee_stands_twice
 from .definitions.unopposed import vacancies_in
 from .election.annulment import AnnulVote, VoteAnnulled
@@ -28,7 +31,7 @@ from .election.drafts import ElectionDrafted
 from .election.erasing_voters import VotersErased
 from .election.opening import ElectionOpened, RollFrozen
 from .election.rounds import RulesFixed, require_continuing
-from .election.rulings import RulingMade, RulingTakenBack
+from .election.rulings import RulingMade, RulingTakenBack, made_anew
 from .further_rounds.rounds import FixedRules, matched_by_text
 from .further_rounds.standing import ContestStanding
 from .inherited_rules import require_inherited_rules
@@ -117,7 +120,8 @@ class Family:
     `drafts` follow these rounds, and a further one would get one of the `free_ids`. An erasure of voters reaches
     all that are `related`. Of the rows, those of running further rounds have their definitions.
 
-    `would_change`: the names in the round that is about to open would change these rounds.
+    `would_change`: the names in the round that is about to open would change these rounds. An annulment records the
+    `departures` anew. A vote that opens under "one office each" must respect the `earlier_offices`.
     """
 
     rounds: Sequence[OpenedRound] = ()
@@ -127,9 +131,12 @@ class Family:
     free_ids: Sequence[bytes] = ()
     related: Related = field(default_factory=Related)
     would_change: bool = False
+    departures: Sequence[t.Ruling] = ()
+    earlier_offices: "EarlierOffices | None" = None
 
     def places(self) -> list[Place]:
         places = [row.place(own.row.election) for own in self.rounds for row in (t.Election, t.Round)]
+        places += self.earlier_offices.places() if self.earlier_offices else []
         return places + [t.Election.place(election) for election in (*self.drafts, *self.free_ids, *self.related.ids)]
 
     def require_current(self, view: View) -> None:
@@ -196,6 +203,26 @@ class Family:
         return max((max(own.row.tally_at, own.row.ruled_at) for own in self.rounds), default=0)
 
 
+@dataclass(frozen=True)
+class EarlierOffices:
+    """The `families` of the votes that a meeting counted before it had "one office each", by these votes' ids.
+
+    No later count knows their winners, so the leader keeps those off the ballot.
+    """
+
+    sources: BallotSources
+    families: Mapping[bytes, Family]
+
+    def places(self) -> list[Place]:
+        return [place for family in self.families.values() for place in family.places()]
+
+    def require_no_holder(self, view: View, opened: ElectionDraft) -> None:
+        for family in self.families.values():
+            family.require_current(view)
+        standings = {vote: family.questions(vote) for vote, family in self.families.items()}
+        require_no_office_holder(self.sources, opened, counted_offices(self.sources, standings))
+
+
 def _state(opened: OpenedRound) -> tuple[object, ...]:
     return opened.row.eid, opened.is_running, opened.row.ruled_at, opened.row.annulled_at, opened.link.at
 
@@ -220,18 +247,22 @@ def _completed(
 ) -> list[Happening]:
     """The events of a decision, with what the other rounds add to them. Raises Denied."""
     family.require_current(view)
-    match event := happenings[-1].event:
+    openings = (new.event for new in happenings if isinstance(new.event, ElectionOpened))  # A show of hands goes on.
+    match event := next(openings, happenings[-1].event):
         case RulingMade() | RulingTakenBack():
             organised_by(view, family.first_round(event.election), event.by)
             _require_fitting(family, view, event)
         case VoteAnnulled():
             _require_rounds_can_follow(family, view, event)
+            return [*_departures_anew(family, view, event), *happenings]
         case VotersErased():
             return erasures_of(view, event, family.related, family.all_questions, now_us)
         case ElectionOpened():
             is_frozen = not any(isinstance(new.event, RollFrozen) for new in happenings)
             fixed = fixed_rules_of(view, event.election) if is_frozen else _rules_to_fix(event, may_fix_rules)
             _require_round_due(family, view, event, fixed)
+            if family.earlier_offices:
+                family.earlier_offices.require_no_holder(view, decode_draft(event.draft or b""))
             return [_with_rules(new, fixed) for new in happenings]
         case ElectionDrafted() if family.rounds and not family.rounds[0].row.meeting:
             return _with_committee(event, happenings[-1].private, election_of(view, family.rounds[0].row.election))
@@ -289,6 +320,15 @@ def _require_rounds_can_follow(family: Family, view: View, event: VoteAnnulled) 
     """Its further rounds are annulled with it. But an open one must be cancelled, and an order is for one vote."""
     if any(event.order or election_of(view, later).status is OPEN for later in family.rounds_after(event.election)):
         raise Denied("SecondRoundExists", "annul its further round first, because that would still fill the seats")
+
+
+def _departures_anew(family: Family, view: View, event: VoteAnnulled) -> list[Happening]:
+    numbers = {ruling.election: count(election_of(view, ruling.election).rulings + 1) for ruling in family.departures}
+    return [
+        new
+        for ruling in family.departures
+        for new in made_anew(view, ruling, by=event.by, number=next(numbers[ruling.election]))
+    ]
 
 
 # -- the opening

@@ -229,10 +229,11 @@ class Election(TableRow, frozen=True):
     excluded: int = 0  # Of a vote: how many members may not take part.
     annulled_at: int = 0  # Of a vote.
     rulings: int = 0  # How many were made.
-    ruled_at: int = 0  # The newest entry that made one or took one back.
+    ruled_at: int = 0  # The newest entry that made one, took one back, or declared the unopposed elected.
     replaces: bytes = b""  # The cancelled election that this one corrects,
     replaced_by: bytes = b""  # and the other way round.
     tellers: bytes = b""  # Of a meeting and its votes: their ids, one after the other.
+    declared_us: int = 0  # Of a meeting's item that needs no vote: when its officers were declared elected.
 
     def is_past_closing_time(self, now_us: int) -> bool:
         return 0 < self.closes_us <= now_us

@@ -21,6 +21,7 @@ BATCH = 100
 """How many members are added, changed or ticked off by a request that names several."""
 FEWEST_MEMBERS = 3 * BATCH
 CHAIR = {"text": "Who shall chair?", "method": "plurality", "options": ["Ada", "Grace", "Kim"], "max_choices": 1}
+UNOPPOSED = {"text": "Chair", "method": "plurality", "candidates": [{"name": "Ada"}], "if_unopposed": "elected"}
 PDF = b"%PDF-1.4\n" + bytes(100_000) + b"\n%%EOF\n"
 
 
@@ -208,8 +209,7 @@ class Club:
         await act("giveUp", {"reason": "The key is lost.", "mail": False})
 
     async def unopposed(self) -> None:
-        contest = {"text": "Chair", "method": "plurality", "candidates": [{"name": "Ada"}], "if_unopposed": "elected"}
-        draft = await self.act("draftElection", {"title": "Board", "contests": [contest]}, unfinished=1)
+        draft = await self.act("draftElection", {"title": "Board", "contests": [UNOPPOSED]}, unfinished=1)
         self.values["election"] = draft["id"]
         await self.act("addToRoll", {"voters": [member(number) for number in range(self.members)]})
         await self.act("conclude", {})
@@ -252,6 +252,10 @@ class Club:
         await act.read(ELECTION)
         await act("annulVote", {"reason": "The motion named the wrong sum.", "repeat": None})
         await act("repeatVote", election=cancelled)
+        by_hand = (await act("addVote", election=meeting))["id"]
+        await act("openElection", {"by_hand": True}, election=by_hand)
+        unopposed = await act("addVote", {"contests": [UNOPPOSED]}, election=meeting)
+        await act("declareElected", election=unopposed["id"])
         self.values["election"] = meeting
         await act.read(MEETING)
         await act.each("adjournMeeting resumeMeeting endMeeting minutesDocument")

@@ -135,7 +135,7 @@ async def show_for_debate(services: Services, user: bytes, election: bytes, item
     def change(agenda: Agenda, meeting: MeetingRow) -> Agenda:
         if item and _item(agenda, item).is_vote and item not in waiting:
             raise Refused("UnknownItem", "this vote was held or dropped")
-        return replace(agenda, debated=item or b"", last_vote=(meeting.vote or b"") if item else b"")
+        return agenda.with_debate(item or b"", meeting.vote or b"")
 
     await change_agenda(services, user, election, change, "debate")
 
@@ -152,7 +152,7 @@ async def put_next(services: Services, user: bytes, election: bytes, named: list
     order = [name for name in named if name in names] + [name for name in names if name not in named]
     await services.record(c.OrderAgenda(secrets.token_bytes(16), election, user, order, version))
     if meeting.written_at:
-        held = {vote.election for vote in votes if vote.eid}
+        held = {vote.election for vote in votes if vote.eid or vote.declared_us}
         await change_agenda(services, user, election, lambda agenda, _: agenda.with_next(named, held))
 
 

@@ -3,6 +3,7 @@
 from falcon.asgi import Request
 
 from ...ledger.client import Answer
+from ...projections.elections import queries
 from ...projections.mail import mail_views
 from ...projections.meetings import meetings
 from ...voting import commands as c
@@ -10,6 +11,7 @@ from ...voting.election.mail import CANCELLATION
 from ...voting.life_cycle import OPEN
 from ..plumbing.problems import Refused
 from ..services import Services
+from .dropping import drop_vote
 from .mailing import notify_voters
 from .meeting_sync import pass_on
 
@@ -27,6 +29,9 @@ async def cancel_election(
 
 async def _cancel(services: Services, election: bytes, user: bytes, order: bytes | None) -> Answer:
     """The leader refuses it if another vote is open than this node knows of. Raises Refused."""
+    row = await services.ask(queries.election, election)
+    if row and row.meeting and not (row.is_meeting or row.eid or order):
+        return await drop_vote(services, row, user)
     vote = next(iter(await services.ask(meetings.votes, election, OPEN)), b"")
     try:
         return await services.record(c.CancelElection(election, user, order, vote))

@@ -23,6 +23,7 @@ from ...voting.tables import ids_in
 from ..services import Services
 from ..signin.permissions import known_election
 from .amending import on_newest_draft
+from .dropping import drop_vote
 from .earlier_versions import erase_earlier_drafts
 
 
@@ -68,7 +69,7 @@ async def follow(services: Services, listed: queries.ElectionRow, vote: queries.
     """Records what a vote lacks of its meeting's list. One that was not opened is dropped when the meeting ends."""
     await follow_people(services, listed, vote)
     if vote.status in (DRAFT, FROZEN) and listed.status in FINISHED:
-        await services.record(c.CancelElection(vote.election, listed.organiser))
+        await drop_vote(services, vote, listed.organiser)
     elif vote.status is DRAFT:
         await on_newest_draft(services, lambda: _take_settings(services, listed, vote))
 
@@ -89,7 +90,7 @@ async def _take_settings(services: Services, listed: queries.ElectionRow, vote: 
         listed = await queries.election(connection, listed.election) or listed
         meeting, draft = await services.draft(connection, listed), await services.draft(connection, vote)
     settled = in_meeting(meeting, draft)
-    if settled != draft and vote.status is DRAFT and not vote.rulings:
+    if settled != draft and vote.status is DRAFT and not vote.ruled_at:
         encoded = await asyncio.to_thread(encode_draft, without_half_rule(settled), unfinished=True)
         await services.record(c.AmendElection(_command(), vote.election, listed.organiser, encoded, vote.draft_changes))
         await erase_earlier_drafts(services, vote.election)

@@ -231,7 +231,7 @@ async def erase_copies(services: Services, election: bytes, *, is_deleted: bool 
         row = await services.ask(known_election, election)
         sources = await services.ask(read_sources, services.private, row)
         has_edits = any(contest.terms.edits for contest in sources.drafts[election].draft.contests or ())
-        if row.status is DRAFT and not row.rulings and (sources.has_copy(election) or has_edits):
+        if row.status is DRAFT and not row.ruled_at and (sources.has_copy(election) or has_edits):
             contests = stored_contests(sources.contests(election), sources.nominations(election))
             contests = list(map(without_nominees, contests)) if is_deleted else contests
             draft = with_contests(sources.drafts[election].draft, contests)

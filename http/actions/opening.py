@@ -5,8 +5,8 @@ import logging
 import secrets
 import time
 from collections import Counter
-from collections.abc import Awaitable, Callable
-from typing import TypeVar
+from collections.abc import Awaitable, Callable, Sequence
+from typing import NamedTuple, TypeVar
 
 from falcon.asgi import Request
 from redis.exceptions import RedisError
@@ -17,6 +17,7 @@ from ...ledger.turns import take_turn
 from ...projections.db.private import PrivateReader
 from ...projections.db.rows import Connection
 from ...projections.elections import queries
+from ...projections.elections.trustees import TrusteeRow
 from ...projections.elections.trustees import of as trustees_of
 from ...projections.meetings import meetings
 from ...projections.roll import franchises, proxies, rolls
@@ -187,7 +188,10 @@ async def prepare(
     # Read before the leaves, so that these are not older.
     roll_version = None if called or drafted.way else await _current_roll_version(services, row, seen_roll)
     leaves = called.leaves if called else await _own_leaves(services, row)
-    voters = await check_opening(services, row, drafted, leaves.franchises, leaves.keyed)
+    async with services.reading() as connection:
+        invited = (await trustees_of(connection, [row.election]))[row.election]
+        electorate = await read_electorate(connection, row)
+    voters = check_opening(row, drafted, invited, electorate, leaves.franchises, leaves.keyed)
     add_keys = await actions_of(drafted.scheme).prepare_keys(services, row.election, drafted, sorted(voters))
     if called and (is_signed or not called.fits_one_command):  # Whoever signs reads the roll, to compare it.
         called = await called.record_ahead(services, user)
@@ -241,17 +245,34 @@ async def _is_code_file_lost(services: Services, row: queries.ElectionRow) -> bo
     return bool(meeting and meeting.code_file_lost_us)
 
 
-async def check_opening(
-    services: Services, row: queries.ElectionRow, drafted: ElectionDraft, on_roll: Counter[Franchise], keyed: int
+class Electorate(NamedTuple):
+    """The classes of all who are `expected` on the roll, the same as they were `listed`, and the proxies' holders."""
+
+    expected: Counter[Franchise]
+    listed: Counter[Franchise]
+    holders: list[bytes]
+
+
+async def read_electorate(connection: Connection, row: queries.ElectionRow) -> Electorate:
+    """Reads that of an election. All votes of a meeting have the same."""
+    given = await proxies.in_force(connection, row.meeting or row.election)
+    expected = await franchises.to_come(connection, row.election)
+    listed = await franchises.listed(connection, row.meeting or row.election)
+    return Electorate(expected, listed, [proxy.holder for proxy in given])
+
+
+def check_opening(
+    row: queries.ElectionRow,
+    drafted: ElectionDraft,
+    invited: Sequence[TrusteeRow],
+    electorate: Electorate,
+    on_roll: Counter[Franchise],
+    keyed: int,
 ) -> Counter[Franchise]:
     """Refuses an election that cannot be held by those `on_roll`, of whom `keyed` have a code. Returns its voters, and
     in a meeting also the absent members.
     """
-    async with services.reading() as connection:
-        invited = (await trustees_of(connection, [row.election]))[row.election]
-        expected = await franchises.to_come(connection, row.election)
-        listed = await franchises.listed(connection, row.meeting or row.election)
-        given = await proxies.in_force(connection, row.meeting or row.election)
+    expected, listed, holders = electorate
     refuse_past(drafted)
     check_questions(drafted.questions)
     check_workable(drafted.questions)
@@ -259,7 +280,7 @@ async def check_opening(
     with as_the_leader_would():
         if scheme_named(drafted.scheme or DEFAULT_SCHEME).enrols_in_each_election:
             require_all_enrolled(len(invited), sum(trustee.n is not None for trustee in invited))
-        require_within_cap((proxy.holder for proxy in given), drafted.proxies or 0)
+        require_within_cap(holders, drafted.proxies or 0)
     if row.meeting and drops_weights(drafted):
         expected = unweighted(expected)
     voters = expected | on_roll

@@ -10,6 +10,7 @@ import msgspec
 from msgspec.structs import replace
 
 from ...ledger.format.proof import HASH_SIZE
+from ...projections.elections.queries import ElectionRow
 from ...voting import commands as c
 from ...voting.definitions.definition import election_id
 from ...voting.election.preparing import Leaves
@@ -54,8 +55,14 @@ async def prepare_opening(
 async def open_prepared(services: Services, user: bytes, election: bytes, eid: bytes, order: bytes | None) -> None:
     """Opens with the definition whose hash is `eid`, unless that is done. Raises Refused."""
     row = await services.ask(own_election, election, user)
-    if row.eid == eid:
-        return
+    if row.eid != eid:
+        await record_prepared(services, await prepared_command(services, row, user, eid, order))
+
+
+async def prepared_command(
+    services: Services, row: ElectionRow, user: bytes, eid: bytes, order: bytes | None
+) -> OpeningCommand:
+    """Returns the opening that was prepared with this `eid`, with its order. Raises Refused."""
     refuse_early(row)
     if row.meeting:
         await services.position.ask_majority()  # Another node may have opened a vote just now.
@@ -65,8 +72,13 @@ async def open_prepared(services: Services, user: bytes, election: bytes, eid: b
     command = cast(OpeningCommand, c.decode_command(services.deps.vault.open(kept, name.encode()))) if kept else None
     if command is None or election_id(command.definition) != eid:
         raise Refused("NotPrepared", "another opening was prepared meanwhile, or this one is too old: prepare it again")
+    return replace(command, organiser=user, order=order)
+
+
+async def record_prepared(services: Services, command: c.Command) -> None:
+    """Records a prepared opening, or a command that contains one. Raises Refused."""
     try:
-        await services.record(replace(command, organiser=user, order=order))
+        await services.record(command)
     except Refused as refused:
         if refused.refusal in KEY_TAKEN:
             raise Refused(

@@ -1,6 +1,8 @@
-"""Rules on and concludes an election that is never opened, because all its positions are unopposed or vacant."""
+"""Concludes, declares and rules on an election that is never opened, because its positions are unopposed or vacant."""
 
 import secrets
+from collections.abc import Callable
+from functools import partial
 
 from msgspec.structs import replace
 
@@ -12,8 +14,10 @@ from ...voting.contests.sources import BallotSources
 from ...voting.definitions.draft import encode_ballot
 from ...voting.election.concluding import ConcludeElection
 from ...voting.seating.decision import Decision, Ruling
+from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import own_election
+from .agenda import show_for_debate
 from .amending import as_the_leader_would, at_least_version, on_newest_draft
 
 
@@ -41,13 +45,35 @@ async def record_unopposed(services: Services, user: bytes, meeting: ElectionRow
 
 async def conclude(services: Services, user: bytes, election: bytes, version: int | None) -> None:
     """`version` is that of the draft whose result the organiser has seen. Raises Refused."""
+    await _settle(services, user, election, version, partial(ConcludeElection, secrets.token_bytes(16), election, user))
+
+
+async def declare(services: Services, user: bytes, election: bytes, version: int | None) -> None:
+    """Declares the officers of a meeting's item elected, and shows them to the room. Raises Refused."""
+    vote = await services.ask(own_election, election, user)
+    if vote.meeting is None or vote.is_meeting:
+        raise Refused("UnknownMeeting", "this is no vote of a meeting: conclude it instead")
+    if vote.ruled_at:
+        version = None  # The names cannot have changed since they were fixed.
+    await _settle(services, user, election, version, partial(c.DeclareUnopposed, election, user, vote.meeting))
+    await show_for_debate(services, user, vote.meeting, election)
+
+
+async def _settle(
+    services: Services,
+    user: bytes,
+    election: bytes,
+    version: int | None,
+    command_with: Callable[[c.AmendElection | None], c.Command],
+) -> None:
+    """Records a command that takes the amendment which fixes this version of the draft, or else the newest."""
 
     async def attempt() -> None:
         sources = await services.ask(read_sources, services.private, await services.ask(own_election, election, user))
         amendment = fixing(sources, election, user)
         if amendment and version is not None:
             amendment = replace(amendment, version=version)
-        await services.record(ConcludeElection(secrets.token_bytes(16), election, user, amendment))
+        await services.record(command_with(amendment))
 
     if version is None:
         await on_newest_draft(services, attempt)

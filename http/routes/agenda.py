@@ -79,7 +79,7 @@ class AnnulBody(ReasonBody, frozen=True):
     """The `reason` is public for good. `repeat`: the wording of the new vote; by default that of the annulled one.
 
     `reinstate`: those who withdrew from it, or left by a ruling, stand again. By default they do only if it is a
-    further round that could not be repeated without those who withdrew.
+    further round that could not be repeated without those who withdrew, and nobody left it by a ruling.
     """
 
     repeat: VoteBody | None = None
@@ -228,7 +228,8 @@ class Agendas(Routes):
         """Annul a vote of a running meeting, and make its repeat the next vote. The answer is the repeat.
 
         An open vote is cancelled. With voting codes, cancel it yourself first. Its further rounds are annulled with it,
-        but annul them yourself first if they are open or have voting codes.
+        but annul them yourself first if they are open or have voting codes. A further round's repeat has the candidates
+        and seats that the decision calls for. If it calls for no round, the answer is the annulled vote.
         """
         repeat = await annul_and_repeat(
             self._services,
@@ -245,16 +246,17 @@ class Agendas(Routes):
     @route(
         f"POST {ELECTION}/repeat",
         "organiser",
-        "UnknownMeeting BadAgenda MeetingEnded AgendaFull BadDefinition IdempotencyKeyReused DraftChanged",
+        "UnknownMeeting BadAgenda MeetingEnded AgendaFull BadDefinition IdempotencyKeyReused DraftChanged "
+        "NoSecondRound",
         status=201,
         appends=True,
     )
-    async def repeat_vote(self, req: Request, user: bytes, election: bytes, body: RepeatBody) -> ElectionView:
+    async def repeat_vote(self, user: bytes, election: bytes, body: RepeatBody) -> ElectionView:
         """Hold a cancelled vote of a meeting again, as the next vote. The answer is the repeat.
 
-        It excludes the same people, and leaves out the candidates who withdrew.
+        It excludes the same people, and leaves out the candidates who withdrew. A vote has one repeat at a time.
         """
-        repeat = await repeat_cancelled(self._services, req, user, election, yes_no_if_alone=body.yes_no_if_alone)
+        repeat = await repeat_cancelled(self._services, user, election, yes_no_if_alone=body.yes_no_if_alone)
         return await self._ask(vote_view, self._services, repeat, user)
 
     @route(

@@ -7,9 +7,12 @@ from msgspec import UNSET, Meta
 
 from ...voting import commands as c
 from ...voting.election.corrections import MOST_LETTERS
+from ...voting.election.roll import MOST_MEMBERS
+from ...voting.orders import MOST_ORDERED
 from ..actions.amending import Version
 from ..actions.cancelling import cancel_election
 from ..actions.opening import open_election
+from ..actions.show_of_hands import SignedHands, open_by_hand
 from ..actions.signed_opening import PreparedOpening, open_prepared, prepare_opening
 from ..actions.texts import tidy_text
 from ..plumbing.describe import ELECTION, route
@@ -38,10 +41,15 @@ class PrepareBody(Input, frozen=True):
 class OpenBody(PrepareBody, frozen=True):
     """`eid`: of the definition that was prepared, where the opening needs an order. Otherwise `version` is that of the
     draft which was reviewed, and `roll_version` that of the roll. The opening is refused if either has changed since.
+
+    `by_hand` makes a meeting's vote a show of hands. If the opening has an order, `hand_orders` are those that follow
+    it: one to tick off each 1,000 of the entitled, sorted by the bytes of their ids, and one for the close.
     """
 
     eid: B64 | None = None
     roll_version: Version | None = None
+    by_hand: bool = False
+    hand_orders: Annotated[tuple[B64, ...], Meta(max_length=MOST_MEMBERS // MOST_ORDERED + 1)] = ()
 
 
 class OpeningAndClosing(Routes):
@@ -71,7 +79,7 @@ class OpeningAndClosing(Routes):
         "NominationsPending NoSecondRound SecondRoundExists "
         "NotADraft AlreadyOpened RollEmpty RollChanged DraftChanged TrusteesChanged TrusteeMissing BadDefinition "
         "NodeKeysMissing KeysNotReady IsAMeeting MeetingNotBegun MeetingEnded VoteRunning RollTooLarge "
-        "NotPrepared KeyReused CodesMissing ProxyGiven ExclusionOutdated",
+        "NotPrepared KeyReused CodesMissing ProxyGiven ExclusionOutdated UnknownMeeting VotedOnline TooLate",
         appends=True,
         by_limited_key=True,
         example={},
@@ -89,10 +97,22 @@ class OpeningAndClosing(Routes):
 
         A vote in a meeting opens for those who are present. Asked again, it stays as it is. `merge` is as in
         the preparation, for an election that has a code file and opens without an order.
+
+        With `by_hand`, everybody who is entitled is ticked off and the vote closes at once, so that no phone can vote.
+        Enter the hands at `paper/ballots`. If the request is interrupted, sending it again finishes it.
         """
-        if body.eid is not None or order is not UNSET:
-            if body.roll_version is not None:
-                raise Refused("MalformedBody", "the eid stands for the roll already: leave out roll_version")
+        is_prepared = body.eid is not None or order is not UNSET
+        if body.roll_version is not None and is_prepared:
+            raise Refused("MalformedBody", "the eid stands for the roll already: leave out roll_version")
+        if body.roll_version is not None and body.by_hand:
+            raise Refused("MalformedBody", "a show of hands is for those who are present: leave out roll_version")
+        if body.hand_orders and not (body.by_hand and is_prepared):
+            raise Refused("MalformedBody", "hand_orders go with by_hand and a signed opening")
+        if body.by_hand:
+            orders = list(map(bytes, body.hand_orders))
+            signed = SignedHands(bytes(body.eid or b""), order_in(order), orders) if is_prepared else None
+            await open_by_hand(self._services, user, election, body.version, signed, may_merge=merge == "1")
+        elif is_prepared:
             await open_prepared(self._services, user, election, bytes(body.eid or b""), order_in(order))
         else:
             await open_election(

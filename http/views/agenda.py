@@ -10,6 +10,7 @@ from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.meetings.agenda import agenda_at, exclusions
 from ...projections.meetings.meetings import MeetingRow, headcount_for
+from ...projections.results.ballot_sources import read_sources
 from ...projections.roll.electors import own_electors
 from ...voting.agenda import Agenda
 from ...voting.definitions.question import Question
@@ -48,6 +49,11 @@ class AgendaView(msgspec.Struct, frozen=True):
     debated: B64 | None
 
 
+class ElectedOfficers(msgspec.Struct, frozen=True):
+    position: str
+    names: list[str]
+
+
 class DebateEvent(msgspec.Struct, frozen=True):
     """The item that the chair shows to the room. Without one, `id` is null. Only a vote has `questions`."""
 
@@ -55,6 +61,7 @@ class DebateEvent(msgspec.Struct, frozen=True):
     title: str = ""
     text: str = ""
     questions: list[Question] = []
+    elected: Annotated[list[ElectedOfficers], doc("Those whom the chair has declared elected unopposed.")] = []
 
 
 class NotesView(msgspec.Struct, frozen=True):
@@ -113,7 +120,15 @@ async def debate_event(services: Services, connection: Connection, meeting: Meet
     if vote is None or vote.status is not DRAFT:
         return DebateEvent()
     draft = await services.draft(connection, vote)
-    return DebateEvent(B64(item.id), draft.title, draft.description, draft.questions)
+    elected = await _declared_officers(services, connection, vote) if vote.declared_us else []
+    return DebateEvent(B64(item.id), draft.title, draft.description, draft.questions, elected)
+
+
+async def _declared_officers(
+    services: Services, connection: Connection, vote: queries.ElectionRow
+) -> list[ElectedOfficers]:
+    positions = (await read_sources(connection, services.private, vote)).unopposed(vote.election)
+    return [ElectedOfficers(position.position, position.names) for position in positions if position.names]
 
 
 async def notes_view(services: Services, user: bytes, election: bytes) -> NotesView:

@@ -176,6 +176,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     replaces: Annotated[B64 | None, doc("The cancelled election that this one corrects.")] = None
     replaced_by: Annotated[B64 | None, doc("The corrected election. It may still be a draft.")] = None
     concluded: Annotated[bool, doc("It needed no vote. Its status is `cancelled`, but its result stands.")] = False
+    declared_at: Annotated[datetime | None, doc("When the chair declared a meeting's unopposed item elected.")] = None
     archived: Annotated[bool, doc("It is left out of lists, unless they ask for the archive.")] = False
     statements: Annotated[list[LateStatement], doc("Those added after the opening. Not in lists.")] = []
     waits_for_vote: Annotated[
@@ -283,6 +284,7 @@ def view(
         kept_until=to_time(row.kept_until_us),
         version=row.draft_changes,
         concluded=row.concluded,
+        declared_at=to_time(row.declared_us),
         archived=row.archived,
         replaces=B64(row.replaces) if row.replaces else None,
         replaced_by=B64(row.replaced_by) if row.replaced_by else None,

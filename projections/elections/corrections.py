@@ -80,6 +80,12 @@ async def planned_reminders(connection: Connection, election: bytes) -> list[int
     return [int(time_us) for plan in plans for time_us in plan.split()]
 
 
+async def annulled(connection: Connection, elections: Sequence[bytes]) -> set[bytes]:
+    """Returns those of these votes that were annulled."""
+    query = "select election from corrections where election = any(%b::bytea[]) and kind = 'annulled'"
+    return set(await column(connection, query, (list(elections),)))
+
+
 async def annulment(connection: Connection, vote: bytes) -> str | None:
     """The reason, if this vote of a meeting was annulled."""
     query = "select text from corrections where election = %b and kind = 'annulled'"

@@ -86,6 +86,7 @@ class ElectionRow:
     replaces: bytes | None = None
     replaced_by: bytes | None = None
     tellers: bytes | None = None
+    declared_us: int = 0
     awaited_since_us: int | None = None  # Since when its trustees' part is due, if the scheme says so.
     archived: bool = False
     concluded: bool = False  # It has ended with a result that needed no vote.

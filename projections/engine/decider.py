@@ -96,6 +96,8 @@ class CommandDecider:
     async def _load(self, reader: Connection, lane: Lane, prepared: PreparedCommand) -> list[Place]:
         """Completes `prepared`, and returns the further rows that its decision will read."""
         command = prepared.command
+        if isinstance(command, c.OpenByHand) and command.opening:
+            command = command.opening
         places = []
         if isinstance(command, c.AddVoters | c.EditRoll):
             await self.view.load(lane, voting_rows(command.election))

@@ -1,7 +1,7 @@
 """Reads what ballots are derived from. Workers show and open them, and the leader reads the same to check them."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec import UNSET
@@ -57,7 +57,11 @@ async def read_sources(
     is_erased, rows = bool(call and call.is_erased), [row]
     if row.meeting and (meeting := await queries.election(connection, host)):
         rows = [meeting, *await queries.votes_of(connection, host), row]
-    drafts = {own.election: await _stored(connection, private, own, is_erased=is_erased) for own in rows}
+    documents = await _documents(connection, private, rows)
+    annulled = await corrections.annulled(connection, [own.election for own in rows]) if row.meeting else set()
+    drafts = {
+        own.election: await _stored(connection, own, documents, is_erased, own.election in annulled) for own in rows
+    }
     is_earlier = await _has_earlier_rules(connection, private, row.meeting, call)
     call = None if is_erased else call
     text = await nominations.call_text(connection, private, call) if call else CallText([], "elected")
@@ -86,20 +90,32 @@ async def _has_earlier_rules(
     return False
 
 
-async def _draft_at(connection: Connection, private: PrivateReader, index: int) -> ElectionDraft:
-    entry = (await private.entries(connection, [index])).get(index)
-    return decode_draft((entry and entry.private) or b"")
+async def _documents(
+    connection: Connection, private: PrivateReader, rows: Sequence[ElectionRow]
+) -> dict[int, ElectionDraft]:
+    """Reads these elections' newest drafts, and those from which they were derived, by the index of their entries."""
+
+    async def read(indexes: Sequence[int]) -> dict[int, ElectionDraft]:
+        entries = await private.entries(connection, indexes)
+        sealed = {index: entry.private for index, entry in entries.items()}
+        return {index: decode_draft(sealed.get(index) or b"") for index in indexes}
+
+    documents = await read([row.draft_at or 0 for row in rows if not row.draft])
+    newest = [decode_draft(row.draft) if row.draft else documents[row.draft_at or 0] for row in rows]
+    return documents | await read([draft.derived_from for draft in newest if draft.derived_from])
 
 
-async def _stored(connection: Connection, private: PrivateReader, row: ElectionRow, *, is_erased: bool) -> StoredDraft:
+async def _stored(
+    connection: Connection, row: ElectionRow, documents: Mapping[int, ElectionDraft], is_erased: bool, is_annulled: bool
+) -> StoredDraft:
     """An opened draft gets its contests back, unless it is a draft again and its nominations are gone."""
     source = row.draft_at or 0
-    draft = decode_draft(row.draft) if row.draft else await _draft_at(connection, private, source)
+    draft = decode_draft(row.draft) if row.draft else documents[source]
     opened = zip(draft.question_ids or (), draft.questions if row.eid else (), strict=False)
     printed = {
         key: name for ids, question in opened for key, name in zip(ids.candidates, question.options, strict=False)
     }
-    is_settled = draft.needs_no_vote and draft.derived_from and (row.rulings or row.status is CANCELLED)
+    is_settled = draft.needs_no_vote and draft.derived_from and (row.ruled_at or row.status is CANCELLED)
     fixed = draft if row.eid or is_settled else None
     rows = await rulings_of(connection, row.election) if fixed and fixed.unopposed and row.rulings else []
     rulings = {
@@ -107,11 +123,10 @@ async def _stored(connection: Connection, private: PrivateReader, row: ElectionR
     }
     if draft.derived_from:
         source, draft = draft.derived_from, without_contests(draft)
-        earlier = await _draft_at(connection, private, source)
+        earlier = documents[source]
         if earlier.contests and not (is_erased and earlier.takes_nominations and row.status is DRAFT and not fixed):
             draft = with_contests(draft, earlier.contests)
-    is_closed_vote = bool(row.meeting and row.closed_at)
-    is_annulled = is_closed_vote and await corrections.annulment(connection, row.election) is not None
+    is_annulled &= bool(row.closed_at)
     others = await _other_rounds(connection, row.election) if rulings and draft.one_office else []
     return StoredDraft(
         draft, row.draft_changes, row.status, source, printed, fixed, rulings, row.ruled_at or 0, is_annulled, others
@@ -178,11 +193,11 @@ async def with_ballot(
     if row.eid is None and row.status is CANCELLED:
         is_settled = draft.needs_no_vote and draft.derived_from
         return draft if is_settled else replace(draft, unopposed=UNSET, vacancies=UNSET)
-    if row.status is DRAFT and not (row.rulings or draft.derived_from):
+    if row.status is DRAFT and not (row.ruled_at or draft.derived_from):
         draft = with_half_rule(with_people_recognised(draft))
     if (
         row.eid
-        or row.rulings
+        or row.ruled_at
         or not (draft.takes_nominations or draft.derived_from or (draft.across_meeting and draft.unopposed))
     ):
         return draft

@@ -87,6 +87,10 @@ def everything() -> list[c.Command]:
         c.ConcludeElection(unopposed.command("conclude"), unopposed.election, unopposed.organiser),
         *on_paper(PaperLife("paper")),
         *waiting(WaitingLife()),
+        *(by_hand := Vote(Life("hall"), "hands")).arriving(),
+        by_hand.by_hand(),
+        *(declared := Vote(Life("assembly"), "declared")).arriving(),
+        *(declared.declare(), declared.drop()),
         *(
             *vote.arriving(),
             *beside_the_vote(vote),

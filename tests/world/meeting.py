@@ -41,6 +41,16 @@ class Vote(Life):
         roll = self.call(*self.voters, absent=absent)
         return c.OpenMeetingVote(self.election, self.organiser, 1, roll, self.open(**changes))
 
+    def by_hand(self) -> c.OpenByHand:
+        batch = c.TickBatch(sorted(map(self.listed, self.voters)))
+        return c.OpenByHand(self.election, self.organiser, self.eid, self.call_and_open(), [batch])
+
+    def declare(self) -> c.DeclareUnopposed:
+        return c.DeclareUnopposed(self.election, self.organiser, self.meeting.election)
+
+    def drop(self) -> c.DropUnopposed:
+        return c.DropUnopposed(self.election, self.organiser, self.meeting.election, 2, self.words("fr"))
+
     def planning(self) -> list[c.Command]:
         life, name = self.meeting, self.meeting.election
         return [

@@ -20,6 +20,7 @@ from ..election.meetings import EndMeeting
 from ..election.nominations import CONSENTED, REJECTED, WITHDRAWN, CallForNominations, EraseNominations, FillBallot
 from ..election.opening import OpenElection
 from ..election.rulings import NO_FURTHER_ROUND, RuleOnUnopposed, TakeRulingBack, TakeUnopposedRulingBack
+from ..election.unopposed import DeclareUnopposed
 from ..election.vote_opening import OpenMeetingVote
 from ..life_cycle import CANCELLED, DRAFT
 from ..nominations import CallText
@@ -43,6 +44,7 @@ Checked = (
     | TakeRulingBack
     | TakeUnopposedRulingBack
     | ConcludeElection
+    | DeclareUnopposed
     | EndMeeting
     | EraseNominations
 )
@@ -87,7 +89,7 @@ def check_command(command: Checked, sources: BallotSources) -> None:
                 ruling = Ruling(command.question, command.kind, command.candidates, command.chosen, command.new_vote)
                 require_fitting_without_vote(sources, command.election, ruling, command.version)
                 _require_fixed(sources, command, ruling)
-            case ConcludeElection():
+            case ConcludeElection() | DeclareUnopposed():
                 if not sources.current(command.election).needs_no_vote:
                     raise Denied("NotCounted", "it has a result without a vote only if every position is unopposed")
                 _require_fixed(sources, command)
@@ -107,7 +109,7 @@ def check_command(command: Checked, sources: BallotSources) -> None:
 
 
 def _require_fixed(
-    sources: BallotSources, command: RuleOnUnopposed | ConcludeElection, ruling: Ruling | int = 0
+    sources: BallotSources, command: RuleOnUnopposed | ConcludeElection | DeclareUnopposed, ruling: Ruling | int = 0
 ) -> None:
     if sources.drafts[command.election].is_waiting:
         fixed = decode_draft(command.amendment.draft if command.amendment else b"")

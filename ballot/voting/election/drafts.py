@@ -101,6 +101,9 @@ def _amendment_rows(cmd: AmendElection) -> list[Place]:
 
 
 def require_no_rulings(election: t.Election) -> None:
+    if election.declared_us:
+        detail = "its officers were declared elected: drop the item, or record that somebody declines"
+        raise Denied("NotADraft", detail, cause="result_declared")
     if election.rulings and not election.eid:
         detail = "a ruling has made this result final: hold a new election to fill a seat"
         raise Denied("NotADraft", detail, cause="result_final")

@@ -8,6 +8,7 @@ An election whose positions are all unopposed or vacant is never opened, and has
 fixes the draft. That stays sealed, so only the leader can tell whether a ruling fits: see `contests/checks.py`.
 """
 
+from dataclasses import asdict
 from typing import Annotated, Any, Literal
 
 import msgspec
@@ -24,7 +25,7 @@ from ..counting.traits import traits_of
 from ..definitions.decision_rules import has_decision_rules, has_rules_of_version_6, has_rules_of_version_7
 from ..definitions.definition import MAX_OPTIONS
 from ..life_cycle import CANCELLED, DRAFT, TALLIED, When
-from ..rulings import fixed_rules_of, nominees_of, yes_no_nominees
+from ..rulings import fixed_rules_of, nominees_of, ruling_of, yes_no_nominees
 from ..seating.decision_types import SEAT_KEEPING, RulingKind
 from ..seating.finishing_order import finishing_order
 from ..state import Place, View, put
@@ -33,6 +34,7 @@ from .book import (
     Changes,
     Decided,
     Denied,
+    Happening,
     Violation,
     change,
     decision,
@@ -206,9 +208,10 @@ AfterCount = RulingMade | NomineeRulingMade | TieConceded
 
 @decision(lambda cmd: rows_for(cmd.amendment) if cmd.amendment else [])
 def rule_on_unopposed(view: View, cmd: RuleOnUnopposed, now_us: int) -> Decided:
-    number = organised_by(view, cmd.election, cmd.organiser).rulings + 1
-    fixed = amend_as(view, cmd.amendment, cmd.election, cmd.organiser, now_us) if cmd.amendment and number == 1 else []
-    return fixed + happens(UnopposedRulingMade(**_ruling_fields(cmd), by=cmd.organiser, number=number))
+    election = organised_by(view, cmd.election, cmd.organiser)
+    amendment = None if election.ruled_at else cmd.amendment
+    fixed = amend_as(view, amendment, cmd.election, cmd.organiser, now_us) if amendment else []
+    return fixed + happens(UnopposedRulingMade(**_ruling_fields(cmd), by=cmd.organiser, number=election.rulings + 1))
 
 
 def _ruling_fields(cmd: MakeRuling | RuleOnUnopposed) -> dict[str, Any]:
@@ -220,17 +223,25 @@ def _ruling_fields(cmd: MakeRuling | RuleOnUnopposed) -> dict[str, Any]:
 def make_ruling(view: View, cmd: MakeRuling, now_us: int) -> Decided:
     election = organised_by(view, cmd.election, cmd.organiser)
     _require_unchanged(view, cmd.version)
-    kind = _event_for(cmd, election)
+    kind = _event_for(cmd.kind, cmd.question, election)
     number = election.rulings + 1
     return happens(
         kind(**_ruling_fields(cmd), eid=election.eid, by=cmd.organiser, number=number, order=cmd.order or UNSET)
     )
 
 
-def _event_for(cmd: MakeRuling, election: t.Election) -> type[RulingMade]:
-    if cmd.kind == "conceded":
+def made_anew(view: View, row: t.Ruling, *, by: bytes, number: int) -> list[Happening]:
+    """Records a ruling of an annulled round on the election that `row` names."""
+    election = election_of(view, row.election)
+    event = _event_for(row.kind, row.question, election)
+    fields = asdict(ruling_of(row))
+    return happens(event(**fields, election=row.election, eid=election.eid, by=by, number=number, reason=row.reason))
+
+
+def _event_for(kind: str, question: int, election: t.Election) -> type[RulingMade]:
+    if kind == "conceded":
         return TieConceded
-    return NomineeRulingMade if cmd.kind != "tie" and cmd.question in yes_no_nominees(election.draft) else RulingMade
+    return NomineeRulingMade if kind != "tie" and question in yes_no_nominees(election.draft) else RulingMade
 
 
 def _wrong(detail: str, finding: str = "RuledWrongly") -> Violation:
@@ -257,8 +268,8 @@ def an_organiser_rules_with_a_reason(view: View, event: AfterCount | UnopposedRu
 
 @rule()
 def what_was_settled_without_a_vote_is_not_opened(view: View, event: ElectionOpened, now_us: int) -> None:
-    if election_of(view, event.election).rulings:
-        raise _wrong("the election has rulings, so it cannot be opened")
+    if election_of(view, event.election).ruled_at:
+        raise _wrong("the election was settled without a vote, so it cannot be opened")
 
 
 @rule(_fixed_rows)

@@ -98,7 +98,7 @@ def open_meeting_vote(view: View, cmd: OpenMeetingVote, now_us: int) -> Decided:
     happenings += _roll_changes(view, roll, now_us)
     arrived = sum(not weight_of(view, cmd.election, new.voter) for new in roll.entitled)
     left = sum(bool(weight_of(view, cmd.election, voter)) for voter in roll.absent)
-    called = _WithElection(view, replace(vote, roll_size=vote.roll_size + arrived - left))
+    called = WithElection(view, replace(vote, roll_size=vote.roll_size + arrived - left))
     return [*happenings, *cast(list[Happening], open_election(called, opening, now_us))]
 
 
@@ -143,7 +143,7 @@ def _additions(view: View, vote: bytes, voters: list[NewVoter]) -> Iterator[Happ
         yield from happens(event, PrivateAddresses([new.private for new in part if new.tag]))
 
 
-class _WithElection:
+class WithElection:
     """A view in which one election has another row."""
 
     def __init__(self, view: View, election: t.Election) -> None:

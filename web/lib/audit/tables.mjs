@@ -65,6 +65,8 @@ export class Election {
   nominees = [];
   /** Whether its `ElectionCancelled` means that it needed no vote. */
   isConcluded = false;
+  /** Whether it is a meeting's item whose unopposed officers were declared elected. */
+  isDeclared = false;
   /** Whether a corrected election has taken its place. */
   isReplaced = false;
   /** Whether it has taken the place of another. */

@@ -6,6 +6,8 @@ import { concat, toBigInt, u32, u64, utf8 } from "./bytes.mjs";
 import { frame, frameHash } from "./frame.mjs";
 
 export const ORDER_BYTES = 112;
+/** One order names at most this many voters. */
+export const MOST_ORDERED = 1000;
 const LASTS_MS = 3_600_000;
 
 /** @typedef {Uint8Array[]} Act A name, and what is decided. */

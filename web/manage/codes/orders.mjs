@@ -50,13 +50,23 @@ export function digitsOf(weight) {
 }
 
 /** The signed order for a request, as its query has it. Throws Stopped, Refused, NoAnswer. */
-export async function orderFor(desk, { id }, name, body) {
+export async function orderFor(desk, election, name, body) {
+  const [order] = await ordersFor(desk, election, [[name, body]]);
+  return order;
+}
+
+/** Signs an order for each of these routes and bodies, so that each follows the one before. Throws as `orderFor`. */
+export async function ordersFor(desk, { id }, requests) {
   const key = await desk.codes.key();
   // Read now: a deputy may have signed one since this screen was opened.
   const {
     orders: { number, hash },
     definition,
   } = await api.get(`/api/elections/${id}`);
-  const what = ACTS[name](body, definition);
-  return base64url(await orders.signOrder(key, unbase64url(id), what, { number, hash: unbase64url(hash) }));
+  const signed = [];
+  for (const [name, body] of requests) {
+    const newest = signed.length ? orders.asNewest(signed.at(-1)) : { number, hash: unbase64url(hash) };
+    signed.push(await orders.signOrder(key, unbase64url(id), ACTS[name](body, definition), newest));
+  }
+  return signed.map((order) => base64url(order));
 }

@@ -7,6 +7,7 @@ import { decode, encode } from "../../lib/definitions/document.mjs";
 import { base64url, compare, equal, hex, unbase64url } from "../../lib/format/bytes.mjs";
 import { frameHash } from "../../lib/format/frame.mjs";
 import { Tree } from "../../lib/format/merkle.mjs";
+import { MOST_ORDERED } from "../../lib/format/orders.mjs";
 import { isNamed, schemeOf } from "../../lib/scheme/name.mjs";
 import { DEFINITIONS, weightClassesOf } from "../../schemes/definitions.mjs";
 import { asWritten, notice } from "../../ui/components.mjs";
@@ -22,15 +23,18 @@ import { act, patiently } from "./acts.mjs";
 import { compared } from "./compared.mjs";
 import { canMerge, merging, regrouping } from "./merging.mjs";
 import { someOf } from "./names.mjs";
-import { digitsOf } from "./orders.mjs";
+import { digitsOf, ordersFor } from "./orders.mjs";
 import { prompt, Stopped } from "./prompt.mjs";
 
 const DIGEST_BYTES = 32;
 /** A vote in a meeting gets its closing time as it opens: a day later, by a clock that may differ from this one. */
 const LONGEST_VOTE_MS = 25 * 3_600_000;
 
-/** Opens the election or a vote of the meeting, and returns what the node answers. Throws Stopped, Refused, NoAnswer. */
-export async function openSigned(desk, shown) {
+/**
+ * Opens the election or a vote of the meeting, and returns what the node answers. Throws Stopped, Refused, NoAnswer.
+ * @param {boolean} [isByHand] Whether the vote is a show of hands, whose ticks and close are signed with it.
+ */
+export async function openSigned(desk, shown, isByHand = false) {
   const path = `/api/elections/${shown.id}`;
   const { holders: inFile, leftOut, doubt } = await compared(desk);
   if (inFile.some(({ key }) => !key)) throw new Stopped(t("refused.CodesMissing"));
@@ -59,7 +63,19 @@ export async function openSigned(desk, shown) {
   // The chair has the vote before them, and is asked only what no program can know.
   if (!desk.meeting || leftOut.length || mustCompare)
     await askToSign(desk, definition, leftOut, mustCompare && fingerprintsView(definition, fingerprints, scheme));
-  return act(desk, "open", { eid: base64url(frameHash("election", data)) }, shown);
+  const eid = base64url(frameHash("election", data));
+  if (!isByHand) return act(desk, "open", { eid }, shown);
+  const [order, ...handOrders] = await ordersFor(desk, shown, showOfHands(eid, entitled));
+  return patiently(`${path}/open?order=${order}`, { eid, by_hand: true, hand_orders: handOrders });
+}
+
+/** Lists the acts of a show of hands: the opening, the ticks of the `entitled` in the order of their ids, the close. */
+function showOfHands(eid, entitled) {
+  const voters = entitled.map(({ id }) => id).sort((first, second) => compare(unbase64url(first), unbase64url(second)));
+  const acts = [["open", { eid }]];
+  for (let start = 0; start < voters.length; start += MOST_ORDERED)
+    acts.push(["paper/voters", { voters: voters.slice(start, start + MOST_ORDERED) }]);
+  return [...acts, ["close", {}]];
 }
 
 /** Those of the trustees' shared keys, computed from the very definition that is signed. Throws Stopped. */

@@ -33,3 +33,12 @@ export async function openVote(desk, vote, rollVersion) {
   await desk.trusteeKeys.requireSameKey(vote, opened);
   return opened;
 }
+
+/**
+ * Holds a meeting's vote as a show of hands: it closes at once, and waits for the hands. Returns and throws the same.
+ * @param {Desk} desk @param {Schemas["ElectionView"]} vote As it was shown.
+ */
+export async function openByHand(desk, vote) {
+  if (needsSignature(desk, vote)) return (await loadSigning()).openSigned(desk, vote, true);
+  return act(desk, "open", { version: vote.version, by_hand: true }, vote);
+}

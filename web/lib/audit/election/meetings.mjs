@@ -90,12 +90,30 @@ function onlyRecordedAttendanceIsRetracted(step) {
   ensure(meetingOf(step).came.has(hex(step.event.voter)), "ballots", "RetractedWrongly", "the member has not come");
 }
 
+/** @param {Step<"UnopposedDeclared">} step */
+function anItemIsDeclaredOnceBetweenVotes({ event, election }) {
+  const { meeting } = election;
+  const isItem = meeting && !election.isList && equal(meeting.list.id, event.meeting);
+  ensure(isItem, "count", "DeclaredWrongly", "this is no vote of the meeting");
+  const isFirst = !election.isDeclared && election.isOrganisedBy(event.by);
+  ensure(isFirst, "count", "DeclaredWrongly", "it was declared before, or not by an organiser");
+  theMeetingHasNotEnded({ election });
+  theMeetingHasBegun({ election: meeting.list });
+  noVoteIsOpen({ election });
+  ensure(!meeting.isAdjourned, "ballots", "InvalidAdjournment", "the meeting is adjourned");
+}
+
+/** @param {Step<"UnopposedDeclared">} step */
+function unopposedDeclared({ election }) {
+  election.isDeclared = true;
+}
+
 /** @param {Step<"RollFrozen" | "RulesFixed">} step */
 function aMeetingIsNotOpened({ election }) {
   ensure(!election.isList, "ballots", "AgendaWrongly", "a meeting is not opened");
 }
 
-/** @param {Step<"ElectionOpened">} step */
+/** @param {{election: Election}} step */
 function theMeetingHasNotEnded({ election: { meeting } }) {
   ensure(!meeting || meeting.list.status === "draft", "ballots", "OutsideMeeting", "the meeting has ended");
 }
@@ -152,6 +170,7 @@ export const MEETINGS = {
     rules: [theMeetingHasBegun, noVoteIsOpen, onlyRecordedAttendanceIsRetracted],
     changes: [(step) => meetingOf(step).came.delete(hex(step.event.voter))],
   },
+  UnopposedDeclared: { rules: [anItemIsDeclaredOnceBetweenVotes], changes: [unopposedDeclared] },
   RollFrozen: { rules: [aMeetingIsNotOpened] },
   RulesFixed: { rules: [aMeetingIsNotOpened] },
   ElectionOpened: { rules: [theMeetingHasNotEnded, noVoteIsOpen], changes: [voteOpened] },

@@ -34,7 +34,8 @@ function theElectionWasNotOpened({ election }) {
 
 /** @param {Step<"ElectionOpened">} step */
 function whatWasSettledWithoutAVoteIsNotOpened({ election }) {
-  ensure(!election.rulings.length, "count", "RuledWrongly", "the election has rulings, so it cannot be opened");
+  const isSettled = election.rulings.length > 0 || election.isDeclared;
+  ensure(!isSettled, "count", "RuledWrongly", "the election was settled without a vote, so it cannot be opened");
 }
 
 /** @param {Step<"RulingMade" | "NomineeRulingMade" | "TieConceded">} step */

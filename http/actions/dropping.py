@@ -1,0 +1,35 @@
+"""Takes a vote that was not opened off a meeting's agenda."""
+
+import asyncio
+
+from ...ledger.client import Answer
+from ...ledger.cluster_version import UPGRADE_NEEDED
+from ...projections.elections.queries import ElectionRow
+from ...projections.results.ballot_sources import read_sources
+from ...voting import commands as c
+from ...voting.definitions.draft import encode_draft, without_half_rule
+from ..plumbing.problems import Refused
+from ..services import Services
+from ..signin.permissions import known_election, meeting_row
+from .amending import on_newest_draft
+
+
+async def drop_vote(services: Services, vote: ElectionRow, user: bytes) -> Answer:
+    """Cancels the vote. If it needs no ballot, it elects nobody, unless its meeting has done so. Raises Refused."""
+    meeting = await services.ask(meeting_row, vote.meeting or b"")
+    if not meeting.ended_us and (await services.ask(services.draft, vote)).needs_no_vote:
+        try:
+            return await on_newest_draft(services, lambda: _drop_unopposed(services, vote.election, user))
+        except Refused as refused:
+            if refused.refusal != UPGRADE_NEEDED:  # Until every node is upgraded, it is cancelled as in version 0.6.
+                raise
+    return await services.record(c.CancelElection(vote.election, user))
+
+
+async def _drop_unopposed(services: Services, election: bytes, user: bytes) -> Answer:
+    vote = await services.ask(known_election, election)
+    stored = (await services.ask(read_sources, services.private, vote)).drafts[election]
+    draft = b""
+    if stored.source != vote.draft_at:
+        draft = await asyncio.to_thread(encode_draft, without_half_rule(stored.draft), unfinished=True)
+    return await services.record(c.DropUnopposed(election, user, vote.meeting or b"", vote.draft_changes, draft))
