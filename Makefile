@@ -222,6 +222,7 @@ bench: $(STAMP) ## measure the ledger beside etcd, casts over HTTP, audit, tally
 	$(BIN)/python -m bench.tally
 	$(BIN)/python -m bench.mail
 	$(BIN)/python -m bench.meeting --check
+	$(BIN)/python -m bench.meeting.business --check
 	$(BIN)/python -m bench.roll --check
 	$(BIN)/python -m bench.stalls --check
 	$(BIN)/python -m bench.codes --check

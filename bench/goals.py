@@ -47,6 +47,7 @@ GOALS = {
     "a meeting, open_s, voters: 1000": Goal(2, more_is_better=False),
     "a meeting, voting_s, voters: 1000": Goal(30, more_is_better=False),
     "a meeting, verdict_s, voters: 1000": Goal(5, more_is_better=False),
+    "open business at its slowest, ms, members: 1000": Goal(200, more_is_better=False),
     "a meeting on one host, voting_s, voters: 1000": Goal(20, more_is_better=False),
     "one host, idle, MB": Goal(500, more_is_better=False),
     "one host, most during an election, MB": Goal(850, more_is_better=False),

@@ -27,6 +27,7 @@ from ..projections.db.rows import Connection
 from ..projections.elections import queries
 from ..projections.results.ballot_sources import with_ballot
 from ..voting.commands import Command, encode_command
+from ..voting.contests.sources import BallotSources
 from ..voting.definitions.definition import Definition, decode_definition
 from ..voting.definitions.draft import ElectionDraft, decode_draft
 from ..voting.election.branding import Branding
@@ -129,6 +130,17 @@ class Services:
     async def draft(self, connection: Connection, row: queries.ElectionRow) -> ElectionDraft:
         stored = decode_draft((await self.documents(connection, [row]))[row.election][0])
         return await with_ballot(connection, self.private, row, stored)
+
+    async def drafts(self, connection: Connection, rows: Sequence[queries.ElectionRow]) -> dict[bytes, ElectionDraft]:
+        """Reads the drafts of a meeting's votes, and their common sources only once."""
+        documents = await self.documents(connection, rows)
+        sources: dict[bytes, BallotSources] = {}
+        return {
+            row.election: await with_ballot(
+                connection, self.private, row, decode_draft(documents[row.election][0]), sources
+            )
+            for row in rows
+        }
 
     async def _branding(self) -> Branding:
         """For mail, which is written after its request was answered."""

@@ -26,6 +26,10 @@ class Chair:
         """{title, state, presence, votes, list, ...}"""
         return await self._ask("GET", "")
 
+    async def open_business(self) -> dict[str, Any]:
+        """Returns what is due: {entries: [{kind, item, vote, question, warnings}], vacancies}."""
+        return await self._ask("GET", "/open-business")
+
     async def minutes(self) -> dict[str, Any]:
         """{meeting, attended, held: [{id, presence, by_proxy, results}]}"""
         return await self._ask("GET", "/minutes")

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..client.voter import NotReady
+from .open_business import open_business_lines
 
 Fields = Mapping[str, Any]
 NAMED = 30
@@ -32,6 +33,8 @@ def meeting_text(meeting: Fields) -> str:
         note = f" ({vote['cast'] + vote.get('on_paper', 0)} of {vote['roll_size']} voted)" if vote["eid"] else ""
         note += f" (no key yet from {', '.join(waiting)})" if waiting else ""
         lines.append(f"{number:3}  {vote['id']}  {WORDS.get(status, status):9}  {vote['title']}{note}")
+    if business := meeting.get("open_business"):
+        lines += open_business_lines(meeting, business)
     return "\n".join(lines)
 
 

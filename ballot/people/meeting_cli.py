@@ -7,6 +7,7 @@ from typing import Any
 import click
 import msgspec
 
+from ..client.api import Refused
 from ..client.chair import Chair
 from ..client.code_file import CodeHolder
 from ..client.organiser import Organiser
@@ -92,8 +93,18 @@ def call(file: Path, encoding: str, **options: Any) -> None:
 @meeting_argument
 @reach_options
 def show(meeting: bytes, **options: Any) -> None:
-    """Show the agenda of MEETING, the verdicts so far, and how many are present."""
-    _chair(meeting, Chair.show, options)
+    """Show the agenda of MEETING, the verdicts so far, how many are present, and what is due."""
+
+    async def work(chair: Chair) -> Fields:
+        try:
+            business = await chair.open_business()
+        except Refused as refused:
+            if refused.status not in (403, 404):  # Only the committee sees it, and a server of 0.6.0 has none.
+                raise
+            return await chair.show()
+        return await chair.show() | {"open_business": business}
+
+    _chair(meeting, work, options)
 
 
 @meeting.command(cls=ElectionCommand)

@@ -2,6 +2,7 @@
 
 import asyncio
 import secrets
+from collections.abc import Mapping, Sequence
 
 from ...ledger.format.entry import SALT_BYTES
 from ...projections.db.rows import Connection
@@ -10,30 +11,25 @@ from ...projections.results.ballot_sources import read_sources
 from ...projections.results.decisions import decided
 from ...voting.contests.ballot import check_people_at_opening
 from ...voting.contests.checks import require_confirmed
-from ...voting.contests.offices import require_no_office_holder, require_sole_offices
-from ...voting.contests.sources import BallotSources, on_ballot
-from ...voting.counting.seat_rules import is_about_things
+from ...voting.contests.offices import counted_offices, counted_votes, require_no_office_holder, require_sole_offices
+from ...voting.contests.sources import BallotSources
 from ...voting.definitions.draft import ElectionDraft, decode_draft, encode_ballot, encode_draft, without_half_rule
 from ...voting.definitions.exact_half import HALF_SUFFICES_SINCE
+from ...voting.further_rounds.standing import ContestStanding
 from ...voting.leading_rounds import Family
-from ...voting.life_cycle import DRAFT, TALLIED
-from ...voting.seating.decision import Decision
+from ...voting.life_cycle import DRAFT
 from ..services import Services
 from .amending import as_the_leader_would
+
+VoteStandings = Mapping[bytes, Sequence[ContestStanding]]
 
 
 async def opening_document(services: Services, row: queries.ElectionRow, draft: ElectionDraft) -> tuple[bytes, bytes]:
     """The document and the salt with which this election opens, if that is its `draft`. Raises Refused."""
-    has_offices = bool(draft.one_office and draft.contests and draft.questions)
-    if row.status is DRAFT and (draft.takes_nominations or draft.across_meeting or has_offices):
+    if row.status is DRAFT and depends_on_sources(draft):
         sources = await services.ask(read_sources, services.private, row)
-        with as_the_leader_would():
-            require_confirmed(sources, row.election)
-            if draft.across_meeting and not draft.first_round:  # The leader checks who may stand in a further round.
-                require_no_office_holder(sources, draft, await services.ask(_counted_offices, sources))
-                require_sole_offices(sources, row.election)
-        if has_offices:
-            check_people_at_opening(sources.ballot(row.election).candidacies)
+        standings = await services.ask(read_standings, sources) if draft.across_meeting else {}
+        require_ballot_ready(sources, standings, row.election, draft)
     draft = await _as_all_nodes_can_count(services, draft)
     document, salt = (await services.ask(services.documents, [row]))[row.election]
     written = decode_draft(document)
@@ -46,6 +42,45 @@ async def opening_document(services: Services, row: queries.ElectionRow, draft: 
     return document, secrets.token_bytes(SALT_BYTES)
 
 
+def depends_on_sources(draft: ElectionDraft) -> bool:
+    """Tells whether nominations or "one office each" can keep this draft from opening."""
+    return bool(draft.takes_nominations or draft.across_meeting or _has_offices(draft))
+
+
+def _has_offices(draft: ElectionDraft) -> bool:
+    return bool(draft.one_office and draft.contests and draft.questions)
+
+
+async def read_standings(connection: Connection, sources: BallotSources) -> VoteStandings:
+    """Reads what the counted elections of a meeting have decided."""
+    family = Family()
+    standings = {}
+    for vote in counted_votes(sources):
+        family = family if family.questions(vote) else await decided(connection, vote)
+        standings[vote] = family.questions(vote)
+    return standings
+
+
+def require_ballot_ready(
+    sources: BallotSources, standings: VoteStandings, election: bytes, draft: ElectionDraft
+) -> None:
+    """Raises Refused or DefinitionError if its nominations are unfinished, or somebody could get a second office."""
+    with as_the_leader_would():
+        require_confirmed(sources, election)
+        if draft.across_meeting:
+            # A further round's own decision bars the officers whom it knows.
+            unknown = {
+                vote: standings[vote]
+                for vote, ballot in counted_votes(sources).items()
+                if not (draft.first_round and ballot.across_meeting)
+            }
+            require_no_office_holder(sources, draft, counted_offices(sources, unknown))
+        if draft.across_meeting and not draft.first_round:
+            require_sole_offices(sources, election)
+    if _has_offices(draft):
+        check_people_at_opening(sources.ballot(election).candidacies)
+
+
 async def _as_all_nodes_can_count(services: Services, draft: ElectionDraft) -> ElectionDraft:
     """While some node runs version 0.5, a motion opens under its rules. A code file signs only what was shown."""
     earlier = without_half_rule(draft)
@@ -53,15 +88,3 @@ async def _as_all_nodes_can_count(services: Services, draft: ElectionDraft) -> E
         return draft
     status = await services.deps.ledger.status()
     return earlier if status["cluster_version"] < HALF_SUFFICES_SINCE else draft
-
-
-async def _counted_offices(connection: Connection, sources: BallotSources) -> list[tuple[str, Decision]]:
-    """What a meeting's votes have decided, even before it had "one office each", with the text of each question."""
-    family = Family()
-    offices = []
-    for vote, stored in sources.drafts.items():
-        if stored.status is TALLIED and stored.can_elect and stored.fixed and on_ballot(stored.fixed):
-            family = family if family.questions(vote) else await decided(connection, vote)
-            standings = zip(stored.fixed.questions, family.questions(vote), strict=False)
-            offices += [(question.text, own.decision) for question, own in standings if not is_about_things(question)]
-    return offices

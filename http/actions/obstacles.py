@@ -1,39 +1,36 @@
 """What would keep a meeting's votes from being opened, so that the chair can mend it before the room waits."""
 
-from typing import Annotated
+from collections.abc import Mapping, Sequence, Set
+from dataclasses import dataclass
 
 import msgspec
 
-from ...ledger.causes import CauseValues
-from ...projections.elections import corrections, queries
+from ...projections.db.rows import Connection
+from ...projections.elections import corrections, queries, trustees
+from ...projections.elections.queries import ElectionRow
+from ...projections.elections.trustees import TrusteeRow
 from ...projections.meetings import meetings
-from ...projections.roll import franchises
+from ...projections.results.ballot_sources import read_sources
+from ...projections.results.decisions import decided
+from ...voting.contests.sources import BallotSources
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.question import DefinitionError
 from ...voting.election.roll_call import drops_weights
 from ...voting.franchise import unweighted
 from ...voting.life_cycle import DRAFT
-from ..plumbing.parse import B64, doc
+from ...voting.scheme import DEFAULT_SCHEME, scheme_named
+from ..plumbing.parse import B64
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import own_meeting
+from ..views.open_business import Obstacle
 from .amending import encoded
-from .ballots import opening_document
+from .ballots import VoteStandings, depends_on_sources, read_standings, require_ballot_ready
 from .meeting_sync import in_meeting
-from .opening import check_opening
+from .opening import Electorate, check_opening, read_electorate
 from .roll_call import require_callable
+from .round_opening import require_round_could_open
 from .scheme import actions_of
-
-
-class Obstacle(msgspec.Struct, frozen=True, omit_defaults=True):
-    """`detail`, `cause`, `values` and `field` are as in a problem document."""
-
-    vote: B64
-    refusal: Annotated[str, doc("The name under which the opening would be refused.")]
-    detail: str
-    cause: str = ""
-    values: CauseValues = {}
-    field: str = ""
 
 
 class ObstacleList(msgspec.Struct, frozen=True):
@@ -41,36 +38,86 @@ class ObstacleList(msgspec.Struct, frozen=True):
 
 
 async def list_obstacles(services: Services, user: bytes, meeting: bytes) -> ObstacleList:
-    listed = await services.ask(own_meeting, meeting, user)
-    settings, found = await services.ask(services.draft, listed), []
-    for vote in await services.ask(queries.votes_of, meeting):
-        if vote.status is not DRAFT:
-            continue
+    member_list = await services.ask(own_meeting, meeting, user)
+    votes = await services.ask(queries.votes_of, meeting)
+    return ObstacleList(await find_obstacles(services, member_list, votes, await services.ask(services.drafts, votes)))
+
+
+async def find_obstacles(
+    services: Services, member_list: ElectionRow, votes: Sequence[ElectionRow], drafts: Mapping[bytes, ElectionDraft]
+) -> list[Obstacle]:
+    """Returns the first obstacle of each vote that waits and has any."""
+    waiting = [vote for vote in votes if vote.status is DRAFT]
+    if not waiting:
+        return []
+    rehearsal = await services.ask(_read_rehearsal, services, member_list, waiting)
+    obstacles = []
+    for vote in waiting:
         try:
-            await _rehearse(services, listed, vote, in_meeting(settings, await services.ask(services.draft, vote)))
+            await rehearsal.check(services, vote, drafts[vote.election])
         except Refused as refused:
-            found.append(Obstacle(B64(vote.election), refused.refusal, refused.detail, **refused.grounds))
+            obstacles.append(Obstacle(B64(vote.election), refused.refusal, refused.detail, **refused.grounds))
         except DefinitionError as error:
-            found.append(Obstacle(B64(vote.election), "BadDefinition", str(error), **error.grounds))
-    return ObstacleList(found)
+            obstacles.append(Obstacle(B64(vote.election), "BadDefinition", str(error), **error.grounds))
+    return obstacles
 
 
-async def _rehearse(
-    services: Services, listed: queries.ElectionRow, vote: queries.ElectionRow, draft: ElectionDraft
-) -> None:
-    """Makes the opening's checks as if all members were present. It records nothing."""
-    await opening_document(services, vote, draft)
-    if draft.needs_no_vote:
-        return  # No vote is needed.
-    async with services.reading() as connection:
-        members = await franchises.on_roll(connection, listed.election)
-        keyed = await meetings.members_with_code(connection, listed.election)
-        await require_callable(connection, listed, await meetings.excluded(connection, vote.election))
-    if not members:
-        raise Refused("RollEmpty", "the meeting has no members")
-    annulment = await services.ask(corrections.annulment, bytes.fromhex(draft.first_round or ""))
-    if annulment is not None:
+@dataclass(frozen=True, repr=False)
+class _Rehearsal:
+    """What the checks of all votes read. `keyed` members have a voting code."""
+
+    member_list: ElectionRow
+    settings: ElectionDraft
+    sources: BallotSources
+    standings: VoteStandings
+    electorate: Electorate
+    keyed: int
+    trustees: Mapping[bytes, Sequence[TrusteeRow]]
+    exclusions: Mapping[bytes, Set[bytes]]
+
+    async def check(self, services: Services, vote: ElectionRow, words: ElectionDraft) -> None:
+        """Makes the opening's checks as if all members were present. It records nothing."""
+        name = vote.election
+        draft = in_meeting(self.settings, words)
+        if depends_on_sources(draft) and name in self.sources.drafts:
+            require_ballot_ready(self.sources, self.standings, name, draft)
+        if draft.needs_no_vote:
+            return
+        await services.peek(require_callable, self.member_list, self.exclusions.get(name, set()))
+        members = self.electorate.expected
+        if not members:
+            raise Refused("RollEmpty", "the meeting has no members")
+        if draft.first_round:
+            await services.ask(_require_round_possible, draft)
+        await encoded(draft)
+        members = unweighted(members) if drops_weights(draft) else members
+        check_opening(vote, draft, self.trustees[name], self.electorate, members, self.keyed)
+        if self.trustees[name] or not scheme_named(draft.scheme or DEFAULT_SCHEME).enrols_in_each_election:
+            await actions_of(draft.scheme).check_trustees(services, name, draft)
+
+
+async def _read_rehearsal(
+    connection: Connection, services: Services, member_list: ElectionRow, votes: Sequence[ElectionRow]
+) -> _Rehearsal:
+    meeting = member_list.election
+    sources = await read_sources(connection, services.private, member_list)
+    return _Rehearsal(
+        member_list=member_list,
+        settings=await services.draft(connection, member_list),
+        sources=sources,
+        standings=await read_standings(connection, sources),
+        electorate=await read_electorate(connection, member_list),
+        keyed=await meetings.members_with_code(connection, meeting),
+        trustees=await trustees.of(connection, [vote.election for vote in votes]),
+        exclusions=await meetings.excluded_by_vote(connection, meeting),
+    )
+
+
+async def _require_round_possible(connection: Connection, draft: ElectionDraft) -> None:
+    """Raises Refused if an annulment, a ruling or another round has outdated the draft of this further round."""
+    earlier = bytes.fromhex(draft.first_round or "")
+    if await corrections.annulment(connection, earlier) is not None:
         raise Refused("BadDefinition", "the first round was annulled")
-    await encoded(draft)
-    await check_opening(services, vote, draft, unweighted(members) if drops_weights(draft) else members, keyed)
-    await actions_of(draft.scheme).check_trustees(services, vote.election, draft)
+    family = await decided(connection, earlier)
+    if family.questions(earlier):
+        await require_round_could_open(connection, family, draft)

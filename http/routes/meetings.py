@@ -23,6 +23,7 @@ from ..actions.meetings import (
     set_quorum,
 )
 from ..actions.obstacles import ObstacleList, list_obstacles
+from ..actions.open_business import open_business_view
 from ..actions.phones import note_phone
 from ..plumbing.describe import MEETING, route
 from ..plumbing.parse import B64, Input, Nothing
@@ -39,6 +40,7 @@ from ..views.meetings import (
     vote_view,
     with_detail,
 )
+from ..views.open_business import OpenBusinessView
 from ..views.outsiders import MeetingSignIn, meeting_sign_in
 
 
@@ -93,6 +95,14 @@ class Meetings(Routes):
         It has the first reason for each vote that has any, and can be asked before the meeting begins.
         """
         return await list_obstacles(self._services, user, election)
+
+    @route(f"GET {MEETING}/open-business", "organiser", etag=True)
+    async def open_business(self, user: bytes, election: bytes) -> OpenBusinessView:
+        """What is due in a meeting, in the order in which its chair would take it.
+
+        Annulled and cancelled votes have no entries. After the meeting, only counts and rulings remain.
+        """
+        return await open_business_view(self._services, user, election)
 
     @route("GET /api/meetings", "user", etag=True, by_api_key=True, by_code=True)
     async def meetings(

@@ -1,5 +1,6 @@
 """What is asked about meetings: how far they are, and who is present. `queries.votes_seen` has their votes."""
 
+from collections import Counter
 from collections.abc import Iterable, Set
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
@@ -99,6 +100,13 @@ async def excluded(connection: Connection, vote: bytes) -> set[bytes]:
     return set(await column(connection, "select voter from exclusions where election = %b and excluded", (vote,)))
 
 
+async def excluded_by_vote(connection: Connection, meeting: bytes) -> dict[bytes, set[bytes]]:
+    """Returns who may not take part, for each vote of the meeting that excludes anybody."""
+    query = """select election, array_agg(voter) from elections join exclusions using (election)
+               where meeting = %b and exclusions.excluded group by election"""
+    return {vote: set(voters) for vote, voters in await select(connection, query, (meeting,))}
+
+
 async def roll_call(
     connection: Connection, election: bytes, vote: bytes, by_heads: Set[bytes] = frozenset()
 ) -> tuple[InMeeting, list[bytes]]:
@@ -129,18 +137,38 @@ async def entitled(connection: Connection, election: bytes, barred: Set[bytes] =
     neither for themselves nor for others.
     """
     present = await column(connection, f"select voter from {_MEMBERS} and present and guest is not true", (election,))
+    return {*present, *await _represented(connection, election, barred)} - barred
+
+
+async def _represented(connection: Connection, election: bytes, barred: Set[bytes]) -> set[bytes]:
+    """Returns the absent members whose holder is present, and is not `barred`."""
     held = await proxies.in_force(connection, election, list(barred)) if barred else []
-    represented = set(await proxies.represented(connection, election)) - {proxy.voter for proxy in held}
-    return {*present, *represented} - barred
+    return set(await proxies.represented(connection, election)) - {proxy.voter for proxy in held}
+
+
+async def headcounts_without(
+    connection: Connection, election: bytes, exclusions: Iterable[frozenset[bytes]]
+) -> dict[frozenset[bytes], tuple[Headcount, Headcount]]:
+    """For each set of excluded members, counts those who would be entitled in a vote now, and all who are left."""
+    query = f"select voter, present is true, weight, decimals from {_MEMBERS} and guest is not true"
+    members = await select(connection, query, (election,))
+    headcounts = {}
+    for barred in exclusions:
+        represented = await _represented(connection, election, barred)
+        classes = Counter(
+            (is_present or voter in represented, weight, decimals)
+            for voter, is_present, weight, decimals in members
+            if voter not in barred
+        )
+        rows = ((is_in, heads, heads * weight, decimals) for (is_in, weight, decimals), heads in classes.items())
+        headcounts[barred] = _headcounts(rows)
+    return headcounts
 
 
 async def headcount_for(connection: Connection, election: bytes, vote: bytes) -> tuple[Headcount, Headcount]:
     """Those who would be entitled if this vote opened now, and all members who are not excluded from it."""
-    barred = await excluded(connection, vote)
-    voters = await entitled(connection, election, barred)
-    query = f"""select roll.voter = any(%b::bytea[]), count(*), sum(weight)::bigint, decimals
-                from {_MEMBERS} and guest is not true and roll.voter <> all(%b::bytea[]) group by 1, decimals"""
-    return _headcounts(await select(connection, query, (list(voters), election, list(barred))))
+    barred = frozenset(await excluded(connection, vote))
+    return (await headcounts_without(connection, election, [barred]))[barred]
 
 
 async def attendance(connection: Connection, election: bytes, only: list[bytes] | None = None) -> list[AttendanceRow]:

@@ -24,6 +24,7 @@ WITH_SERVERS = {
     "history": ("--elections", "1,2", "--voters", "5"),
     "mail": ("--voters", "50"),
     "meeting": ("--voters", "10", "--json"),
+    "meeting.business": ("--members", "3", "--items", "6"),
     "rebuild": ("--lengths", "200,400"),
     "roll": ("--lines", "200"),
     "stalls": ("--sizes", "300", "--earlier", "2"),
@@ -52,7 +53,8 @@ def run(name: str, arguments: tuple[str, ...]) -> None:
 
 
 def test_no_program_is_left_out() -> None:
-    assert {path.parent.name for path in BENCH.glob("*/__main__.py")} == QUICK.keys() | WITH_SERVERS.keys()
+    packages = {name.partition(".")[0] for name in (*QUICK, *WITH_SERVERS)}
+    assert {path.parent.name for path in BENCH.glob("*/__main__.py")} == packages
 
 
 @pytest.mark.slow
