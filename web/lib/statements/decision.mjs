@@ -68,10 +68,9 @@ function* verdictOn(question, decision, vacant, rejected) {
 
 /** @param {Partial<Question>} question @param {string} reason @param {string} detail @param {boolean} hasWinners */
 function whyOpen(question, reason, detail, hasWinners) {
-  const { method = "", options = [] } = question;
+  const { options = [] } = question;
   if (reason === "no_majority" && hasWinners) return phrase("charts.open.no_majority.others");
-  if (reason === "none_of_these" && isYesNo({ ...question, method, options }))
-    return phrase("charts.open.rejected", { name: options[0] });
+  if (reason === "none_of_these" && isYesNo(question)) return phrase("charts.open.rejected", { name: options[0] });
   return phrase(`charts.${VOID.includes(reason) ? "verdict" : "open"}.${reason}`, {
     name: noneLabel(question),
     detail,

@@ -48,9 +48,9 @@ function nameInSentence(question, option) {
 export const optionList = (question, options) => listed(options.map((option) => nameInSentence(question, option)));
 
 /** @param {Partial<Question>} question */
-export function noneLabel({ method = "", options = [], rules, write_ins }) {
-  if (isYesNo({ method, options, rules, write_ins })) return phrase("answer.No");
-  const label = options[Number(rules?.none_of_these)] ?? USUAL_NONE;
+export function noneLabel(question) {
+  if (isYesNo(question)) return phrase("answer.No");
+  const label = question.options?.[Number(question.rules?.none_of_these)] ?? USUAL_NONE;
   return label === USUAL_NONE ? phrase("rule.none") : label;
 }
 
