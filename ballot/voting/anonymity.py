@@ -6,7 +6,7 @@ its weight and group. So a vote hides only among the ballots that agree with it 
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence, Set
 from typing import Literal, NamedTuple
 
 from .franchise import CROWD, Franchise
@@ -43,10 +43,14 @@ class Candidacy(NamedTuple):
 
 
 class EarlierVote(NamedTuple):
-    """A counted vote that this one repeats or continues, with everybody who voted online in it."""
+    """A counted vote that this one repeats or continues, with everybody who voted online in it.
+
+    Those who voted `offline` in it are expected to do so again, until they vote online.
+    """
 
     cause: Literal["repeat", "second_round"]
     voters: Mapping[bytes, Franchise]
+    offline: Set[bytes] = frozenset()
 
 
 class AnonymitySet(NamedTuple):
@@ -129,7 +133,8 @@ def _differences(
     ballots: Iterable[Ballots], earlier: EarlierVote, persons: Mapping[bytes, bytes]
 ) -> Iterator[AnonymitySet]:
     """If the others vote as before, the difference between the two counts is the vote of these members."""
-    now = {part.voter: part.franchise for part in ballots if not part.offline}
+    online = (part for part in ballots if not part.offline)
+    now = {part.voter: part.franchise for part in online if part.at != NOT_YET or part.voter not in earlier.offline}
     both = {**earlier.voters, **now}
     differing = defaultdict[Franchise, list[bytes]](list)
     for voter in now.keys() ^ earlier.voters.keys():

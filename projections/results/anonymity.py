@@ -188,7 +188,7 @@ async def _previous_round(connection: Connection, row: ElectionRow, draft: Elect
     previous = await queries.election(connection, bytes.fromhex(draft.first_round)) if draft.first_round else None
     if previous is None or max(previous.roll_size, row.roll_size) > MAX_COMPARED:
         return None
-    cause, voters = await _as_earlier(connection, previous, "second_round")
+    cause, voters, _ = await _as_earlier(connection, previous, "second_round")
     asked = {own for own in set(voters.values()) if any(question.is_for(own.group) for question in draft.questions)}
     return EarlierVote(cause, {voter: franchise for voter, franchise in voters.items() if franchise in asked})
 
@@ -197,4 +197,6 @@ async def _as_earlier(
     connection: Connection, row: ElectionRow, cause: Literal["repeat", "second_round"]
 ) -> EarlierVote:
     found = await _read(connection, row.election, row.eid, None, None, [])
-    return EarlierVote(cause, {part.voter: part.franchise for part in found if part.at != NOT_YET and not part.offline})
+    online = {part.voter: part.franchise for part in found if part.at != NOT_YET and not part.offline}
+    # After a show of hands, nobody is expected to stay offline.
+    return EarlierVote(cause, online, {part.voter for part in found if part.offline and online})

@@ -32,6 +32,8 @@ from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
+TWO_YES = QuestionCount([AnswerCount([0], 2)], 0)
+
 
 async def warnings(town, election, **action):
     await town.all_applied()
@@ -160,6 +162,22 @@ async def test_a_repeat_is_warned_of_and_if_it_is_annulled_uncounted_it_is_never
     assert await warnings(town, third) == [("repeat", 1, 1)], "it still follows the first count"
     assert (await town.organiser.election(first))["status"] == "tallied"
     await chair.end()
+
+
+async def test_members_with_slips_are_expected_to_use_them_again(town):
+    chair, first, voters, ids = await sitting(town, 7)
+    slips = sorted(ids[voter.account.email] for voter in voters[5:])
+    await town.organiser.open(first)
+    await vote(town, voters[:5], first)
+    await town.organiser.tick_paper_voters(first, slips)
+    await town.organiser.close(first)
+    await town.organiser.enter_paper_ballots(first, [PaperBatch(list(map(b64, slips)), 1, "", [TWO_YES])])
+    await town.organiser.wait_for(first, ["tallied"], PATIENCE_S)
+    repeat = await chair.annul(first, "The wrong sum.")
+    assert await warnings(town, repeat) == []
+    await town.organiser.open(repeat)
+    await vote(town, voters[:6], repeat)
+    assert await warnings(town, repeat, after="close") == [("repeat", 1, 1)]
 
 
 async def test_the_nodes_discard_their_keys_to_a_vote_that_is_annulled_while_it_waits_for_hands(town):
