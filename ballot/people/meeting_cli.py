@@ -26,6 +26,7 @@ from .last_check import whole_ballot
 from .meeting_file import EXAMPLE, read_meeting, read_vote
 from .minutes import language_option, print_minutes
 from .named_votes import read_named_votes
+from .open_business import open_business_lines, warnings_on
 from .organising import organising, reach_options
 from .prompts import ElectionCommand, confirm, meeting_argument, run, tell, yes_option
 from .proxies_cli import for_minutes
@@ -96,13 +97,8 @@ def show(meeting: bytes, **options: Any) -> None:
     """Show the agenda of MEETING, the verdicts so far, how many are present, and what is due."""
 
     async def work(chair: Chair) -> Fields:
-        try:
-            business = await chair.open_business()
-        except Refused as refused:
-            if refused.status not in (403, 404):  # Only the committee sees it, and a server of 0.6.0 has none.
-                raise
-            return await chair.show()
-        return await chair.show() | {"open_business": business}
+        business = await _open_business(chair)
+        return await chair.show() | ({"open_business": business} if business else {})
 
     _chair(meeting, work, options)
 
@@ -233,6 +229,8 @@ def open_(meeting: bytes, vote: str | None, roll_differs: bool, yes: bool, **opt
         chosen = vote_named(shown, vote) if vote else _first(shown, "open", "frozen", "draft")
         if chosen is None:
             raise NotReady("nothing is left on the agenda: `ballot meeting add`")
+        for line in warnings_on(shown, await _open_business(held.organiser.chair(meeting)), chosen["id"]):
+            tell(f"warning: {line}")
         came = (await held.organiser.chair(meeting).attendance())["attendance"]
         if lingering := [one for one in came if one["present"] and one.get("holder")]:
             names = await _names(held, meeting, lingering)
@@ -293,7 +291,10 @@ def end(meeting: bytes, yes: bool, **options: Any) -> None:
     """End MEETING for good. What is left on the agenda is dropped."""
 
     async def work(chair: Chair) -> Fields:
-        left = sum(status_of(vote) == "draft" for vote in (await chair.show())["votes"])
+        shown = await chair.show()
+        if (business := await _open_business(chair)) and business["entries"]:
+            tell("\n".join(open_business_lines(shown, business)))
+        left = sum(status_of(vote) == "draft" for vote in shown["votes"])
         confirm(yes, f"End the meeting? Votes left on the agenda: {left}")
         return await chair.end()
 
@@ -315,6 +316,16 @@ def minutes(meeting: bytes, **options: Any) -> None:
         return found | await for_minutes(held, found["meeting"]["list"])
 
     print_minutes(meeting, work, options)
+
+
+async def _open_business(chair: Chair) -> Fields | None:
+    """Returns None to anybody but the committee, and on a server of version 0.6."""
+    try:
+        return await chair.open_business()
+    except Refused as refused:
+        if refused.status not in (403, 404):
+            raise
+        return None
 
 
 def _first(shown: Fields, *statuses: str) -> Fields | None:

@@ -31,6 +31,15 @@ def open_business_lines(meeting: Fields, business: Fields) -> Iterator[str]:
         yield f"Vacant: {seats} of {_subject(meeting, vacancy['vote'], vacancy['question'])}"
 
 
+def warnings_on(meeting: Fields, business: Fields | None, vote: str) -> Iterator[str]:
+    """Yields what the chair should know before this vote opens."""
+    for entry in business["entries"] if business else ():
+        if entry["vote"] == vote:
+            if entry["kind"] == "reword":
+                yield "an amendment was carried, but the wording has not changed: `ballot meeting add --change`"
+            yield from (_warning(meeting, warning) for warning in entry["warnings"])
+
+
 def _subject(meeting: Fields, item: str, question: int | None = None) -> str:
     for number, vote in enumerate(meeting["votes"], 1):
         if vote["id"] == item:

@@ -49,6 +49,9 @@ async def test_a_meeting_is_held_by_commands_alone(town: Town, tmp_path: Path, m
     await chair.run("add", meeting, "--motion", "Shall we adjourn?")
     assert "no key yet from Tom" in (await chair.run("drop", meeting, "2", "--yes"))[0]
     await chair.run("begin", meeting)
+    printed, _ = await chair.run("show", meeting)
+    assert "Open business:\n  vote 1, Are the accounts approved?: open the vote\n" in printed
+    assert "warning: the quorum is missing" in printed and "warning: it cannot open: 1 of 1 trustees" in printed
     assert (
         "1 of 2 members are present: a quorum" in (await chair.run("attendance", meeting, "--present", "mia berg"))[0]
     )
