@@ -23,6 +23,7 @@ from tests.support.waiting import until
 
 pytestmark = pytest.mark.cluster
 
+VERSION_OF_0_5 = 6
 USERS = Path(__file__).with_name("earlier_users.py")
 
 
@@ -90,6 +91,11 @@ async def erase_voters(node):
     return answer.refusal and f"{answer.refusal}: {answer.detail}"
 
 
+async def declare_nothing(node):
+    """Sends a command of version 8, and returns its refusal."""
+    return (await submitted(node, c.encode_command(c.DeclareUnopposed(bytes(16), bytes(16), bytes(16))))).refusal
+
+
 @pytest.mark.parametrize("release", [RELEASE], indirect=True)
 def test_nodes_of_the_last_release_and_of_today_work_together(cluster, users):
     async def scene():
@@ -101,6 +107,7 @@ def test_nodes_of_the_last_release_and_of_today_work_together(cluster, users):
         await lead_with(cluster, first)
         await users("meet", second)
         await users("decide", second)
+        assert await declare_nothing(second) == "UpgradeNeeded"
 
         await upgrade(cluster, first, users)
         await lead_with(cluster, first)
@@ -126,7 +133,7 @@ def test_a_new_format_waits_for_the_last_node_while_people_keep_working(cluster,
 
         await upgrade(cluster, second, users)
         await lead_with(cluster, first)
-        assert (await status(first))["version"] == VERSION - 1
+        assert (await status(first))["version"] == VERSION_OF_0_5
         await users("elect", second)
         await users("meet", second)
         await users("decide", second)
@@ -137,7 +144,7 @@ def test_a_new_format_waits_for_the_last_node_while_people_keep_working(cluster,
 
         await upgrade(cluster, first, users)
         await lead_with(cluster, first)
-        assert (await status(first))["cluster_version"] == VERSION - 1
+        assert (await status(first))["cluster_version"] == VERSION_OF_0_5
         await users("elect", third)
         await users("mix", third, first)
         await users("decide", third)

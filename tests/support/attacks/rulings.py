@@ -13,7 +13,7 @@ from tests.support.attacks.verdicts import asking, counted_as
 from tests.support.attacks.waiting import unsigned
 from tests.world.election import ELECTION, ORGANISER, WEIGHTED, ElectionLog
 from tests.world.log import Draft, seal_drafts
-from tests.world.meeting import MEETING
+from tests.world.meeting import MEETING, meeting_log
 from tests.world.rulings import VacantLog, coded_ruled_log, ruled_log, ruled_meeting_log, unopposed_log
 
 MADE, TAKEN_BACK = "RulingMade", "RulingTakenBack"
@@ -44,6 +44,14 @@ def annulment(log):
 def without_a_vote(log):
     fields = {"number": 1, "question": 0, "kind": "declined", "candidates": ["Ada"], "chosen": [], "new_vote": False}
     return Draft("UnopposedRulingMade", {"election": ELECTION, "by": ORGANISER, "reason": "By letter."} | fields)
+
+
+def declaration(**changes):
+    return lambda log: Draft("UnopposedDeclared", {"election": ELECTION, "meeting": MEETING, "by": ORGANISER} | changes)
+
+
+def declared(finding, after, at="UnopposedDeclared", **changes):
+    return forged(finding, insert(after, declaration(**changes)), at, log=meeting_log)
 
 
 def limited(**bounds):
@@ -153,6 +161,11 @@ RULING_ATTACKS = {
     "an annulled vote gets a ruling": forged(
         "RuledWrongly", insert("TallyPublished", annulment), log=ruled_meeting_log
     ),
+    "officers are declared in another meeting": declared("DeclaredWrongly", "MeetingBegan", meeting=b"x" * 16),
+    "a stranger declares officers": declared("DeclaredWrongly", "MeetingBegan", by=b"x" * 16),
+    "officers are declared before the meeting": declared("OutsideMeeting", "AgendaOrdered"),
+    "officers are declared after the opening": declared("DeclaredWrongly", "ElectionOpened"),
+    "an item is opened after its officers were declared": declared("RuledWrongly", "MeetingBegan", "ElectionOpened"),
     "a tie goes to somebody who was not tied": tie(candidates=["Ada", "Cy"], chosen=["Cy"]),
     "a tie goes to somebody whom the ruling does not list": tie(chosen=["Cy"]),
     "a tie goes to everybody": tie(chosen=["Ada", "Bo"]),
