@@ -17,6 +17,7 @@ from .counting.conditions import rule_of
 from .counting.traits import traits_of
 from .definitions.draft import ElectionDraft
 from .definitions.question import Question
+from .further_rounds.lone_candidate import is_yes_no
 from .further_rounds.next_round import is_runoff, needs_new_candidates
 from .further_rounds.standing import ContestStanding
 from .life_cycle import CANCELLED, DRAFT, FROZEN, OPEN, SCHEDULED, TALLIED, UNCOUNTED, Status
@@ -272,5 +273,5 @@ def _warnings(
 
 
 def _leaves_ties_to_lot(question: Question) -> bool:
-    has_rivals = len(question.options) > 1 or question.write_ins > 0
+    has_rivals = (len(question.options) > 1 or question.write_ins > 0) and not is_yes_no(question)
     return has_rivals and not traits_of(question.method).is_motion and rule_of(question, "ties") == "lot"

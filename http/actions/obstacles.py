@@ -27,7 +27,7 @@ from ..views.open_business import Obstacle
 from .amending import encoded
 from .ballots import VoteStandings, depends_on_sources, read_standings, require_ballot_ready
 from .meeting_sync import in_meeting
-from .opening import Electorate, check_opening, read_electorate
+from .opening import ExpectedRoll, check_opening, read_expected_roll
 from .roll_call import require_callable
 from .round_opening import require_round_could_open
 from .scheme import actions_of
@@ -70,7 +70,7 @@ class _Rehearsal:
     settings: ElectionDraft
     sources: BallotSources
     standings: VoteStandings
-    electorate: Electorate
+    expected_roll: ExpectedRoll
     keyed: int
     trustees: Mapping[bytes, Sequence[TrusteeRow]]
     exclusions: Mapping[bytes, Set[bytes]]
@@ -84,14 +84,14 @@ class _Rehearsal:
         if draft.needs_no_vote:
             return
         await services.peek(require_callable, self.member_list, self.exclusions.get(name, set()))
-        members = self.electorate.expected
+        members = self.expected_roll.expected
         if not members:
             raise Refused("RollEmpty", "the meeting has no members")
         if draft.first_round:
             await services.ask(_require_round_possible, draft)
         await encoded(draft)
         members = unweighted(members) if drops_weights(draft) else members
-        check_opening(vote, draft, self.trustees[name], self.electorate, members, self.keyed)
+        check_opening(vote, draft, self.trustees[name], self.expected_roll, members, self.keyed)
         if self.trustees[name] or not scheme_named(draft.scheme or DEFAULT_SCHEME).enrols_in_each_election:
             await actions_of(draft.scheme).check_trustees(services, name, draft)
 
@@ -106,7 +106,7 @@ async def _read_rehearsal(
         settings=await services.draft(connection, member_list),
         sources=sources,
         standings=await read_standings(connection, sources),
-        electorate=await read_electorate(connection, member_list),
+        expected_roll=await read_expected_roll(connection, member_list),
         keyed=await meetings.members_with_code(connection, meeting),
         trustees=await trustees.of(connection, [vote.election for vote in votes]),
         exclusions=await meetings.excluded_by_vote(connection, meeting),

@@ -136,11 +136,9 @@ async def _without_quorum(connection: Connection, meeting: MeetingRow, votes: Se
 
 
 def _entry_view(entry: BusinessEntry, obstacles: Mapping[str, Obstacle]) -> BusinessEntryView:
+    details = {"obstacle": obstacles.get(entry.vote or "")}
     warnings = [
-        BusinessWarningView(
-            code, _id(vote) if vote else None, obstacles[entry.vote or ""] if code == "obstacle" else None
-        )
-        for code, vote in entry.warnings
+        BusinessWarningView(code, _id(vote) if vote else None, details.get(code)) for code, vote in entry.warnings
     ]
     vote = _id(entry.vote) if entry.vote else None
     return BusinessEntryView(entry.kind, _id(entry.item), vote, entry.question, warnings, [*map(_id, entry.amendments)])

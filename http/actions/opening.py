@@ -188,10 +188,7 @@ async def prepare(
     # Read before the leaves, so that these are not older.
     roll_version = None if called or drafted.way else await _current_roll_version(services, row, seen_roll)
     leaves = called.leaves if called else await _own_leaves(services, row)
-    async with services.reading() as connection:
-        invited = (await trustees_of(connection, [row.election]))[row.election]
-        electorate = await read_electorate(connection, row)
-    voters = check_opening(row, drafted, invited, electorate, leaves.franchises, leaves.keyed)
+    voters = await services.ask(_checked_voters, row, drafted, leaves)
     add_keys = await actions_of(drafted.scheme).prepare_keys(services, row.election, drafted, sorted(voters))
     if called and (is_signed or not called.fits_one_command):  # Whoever signs reads the roll, to compare it.
         called = await called.record_ahead(services, user)
@@ -245,7 +242,7 @@ async def _is_code_file_lost(services: Services, row: queries.ElectionRow) -> bo
     return bool(meeting and meeting.code_file_lost_us)
 
 
-class Electorate(NamedTuple):
+class ExpectedRoll(NamedTuple):
     """The classes of all who are `expected` on the roll, the same as they were `listed`, and the proxies' holders."""
 
     expected: Counter[Franchise]
@@ -253,26 +250,34 @@ class Electorate(NamedTuple):
     holders: list[bytes]
 
 
-async def read_electorate(connection: Connection, row: queries.ElectionRow) -> Electorate:
+async def read_expected_roll(connection: Connection, row: queries.ElectionRow) -> ExpectedRoll:
     """Reads that of an election. All votes of a meeting have the same."""
     given = await proxies.in_force(connection, row.meeting or row.election)
     expected = await franchises.to_come(connection, row.election)
     listed = await franchises.listed(connection, row.meeting or row.election)
-    return Electorate(expected, listed, [proxy.holder for proxy in given])
+    return ExpectedRoll(expected, listed, [proxy.holder for proxy in given])
+
+
+async def _checked_voters(
+    connection: Connection, row: queries.ElectionRow, drafted: ElectionDraft, leaves: Leaves
+) -> Counter[Franchise]:
+    invited = (await trustees_of(connection, [row.election]))[row.election]
+    expected_roll = await read_expected_roll(connection, row)
+    return check_opening(row, drafted, invited, expected_roll, leaves.franchises, leaves.keyed)
 
 
 def check_opening(
     row: queries.ElectionRow,
     drafted: ElectionDraft,
     invited: Sequence[TrusteeRow],
-    electorate: Electorate,
+    expected_roll: ExpectedRoll,
     on_roll: Counter[Franchise],
     keyed: int,
 ) -> Counter[Franchise]:
     """Refuses an election that cannot be held by those `on_roll`, of whom `keyed` have a code. Returns its voters, and
     in a meeting also the absent members.
     """
-    expected, listed, holders = electorate
+    expected, listed, holders = expected_roll
     refuse_past(drafted)
     check_questions(drafted.questions)
     check_workable(drafted.questions)

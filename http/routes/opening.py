@@ -3,7 +3,7 @@
 from typing import Annotated
 
 from falcon.asgi import Request
-from msgspec import UNSET, Meta
+from msgspec import UNSET, Meta, field
 
 from ...voting import commands as c
 from ...voting.election.corrections import MOST_LETTERS
@@ -49,7 +49,7 @@ class OpenBody(PrepareBody, frozen=True):
     eid: B64 | None = None
     roll_version: Version | None = None
     by_hand: bool = False
-    hand_orders: Annotated[tuple[B64, ...], Meta(max_length=MOST_MEMBERS // MOST_ORDERED + 1)] = ()
+    hand_orders: Annotated[list[B64], Meta(max_length=MOST_MEMBERS // MOST_ORDERED + 1)] = field(default_factory=list)
 
 
 class OpeningAndClosing(Routes):

@@ -90,7 +90,9 @@ def everything() -> list[c.Command]:
         *(by_hand := Vote(Life("hall"), "hands")).arriving(),
         by_hand.by_hand(),
         *(declared := Vote(Life("assembly"), "declared")).arriving(),
-        *(declared.declare(), declared.drop()),
+        declared.declare(),
+        *(dropped_item := Vote(Life("council"), "dropped item")).arriving(),
+        dropped_item.drop(),
         *(
             *vote.arriving(),
             *beside_the_vote(vote),

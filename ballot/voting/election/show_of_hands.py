@@ -11,7 +11,6 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from ...ledger.decision import Known
-from ...ledger.format.frame import frame_hash
 from .. import tables as t
 from ..orders import MOST_ORDERED
 from ..state import Place, View
@@ -55,7 +54,7 @@ def in_batches(voters: Iterable[bytes]) -> list[list[bytes]]:
 
 def opening_key(vote: bytes) -> bytes:
     """Returns the natural key of an opening by hand, which tells it from one for the phones."""
-    return frame_hash("by-hand", vote)
+    return vote + b"hands"
 
 
 @needs_version(8)

@@ -1,6 +1,7 @@
 // @ts-check
 // Recognises the Yes/No ballot for a further round's only candidate. See `lone_candidate.py`.
 
+const METHOD = "plurality";
 export const NONE_OF_THESE = "None of these";
 
 /**
@@ -10,5 +11,5 @@ export const NONE_OF_THESE = "None of these";
  */
 export function isYesNo({ method, options = [], rules, write_ins: shownWriteIns, writeIns }) {
   const hasAnswers = options.length === 2 && options[1] === NONE_OF_THESE && rules?.none_of_these === 1;
-  return method === "plurality" && hasAnswers && !(shownWriteIns || writeIns);
+  return method === METHOD && hasAnswers && !(shownWriteIns || writeIns);
 }
