@@ -47,6 +47,7 @@ class AgendaView(msgspec.Struct, frozen=True):
     minute_taker: str
     items: list[ItemView]
     debated: B64 | None
+    letters_printed: Annotated[bool, doc("Whether most members' letters were printed before the meeting.")] = False
 
 
 class ElectedOfficers(msgspec.Struct, frozen=True):
@@ -107,7 +108,7 @@ def agenda_view(
     ]
     debated = agenda.debate_after(meeting.vote or b"")
     current = next((item.id for item in items if debated and item.id == debated.id), None)
-    return AgendaView(agenda.place, agenda.chair, agenda.minute_taker, items, current)
+    return AgendaView(agenda.place, agenda.chair, agenda.minute_taker, items, current, bool(agenda.printed_at))
 
 
 async def debate_event(services: Services, connection: Connection, meeting: MeetingRow) -> DebateEvent:

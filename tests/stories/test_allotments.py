@@ -20,6 +20,7 @@ from tests.stories.stage import Stage
 from tests.stories.test_parents import de
 from tests.support.town import refusal
 from tests.web.controls import go
+from tests.web.desk import move_on
 from tests.web.result import open_rulings
 from tests.web.shots import device, flaws
 from tests.web.test_console_codes import make_file, saved
@@ -143,17 +144,18 @@ class Association:
         await self.desk.fill("#find", "")
 
     async def the_report_is_heard(self) -> None:
-        await press(self.desk, de("chair.item", title=REPORT))
+        await press(self.desk, de("agenda.show"))
         await says(self.wall, REPORT)
         notes = self.desk.locator("#notes")
         await self.desk.click("#open-notes")
         await notes.locator("textarea").fill(NOTES)
-        await press(self.desk, f"{de('agenda.show')}: {FEE}")
+        await move_on(self.desk, FEE)
+        await press(self.desk, de("agenda.show"))
         await says(self.wall, FEE)
 
     async def opens(self, text: str, online: list[str]) -> None:
         """The first of these answers is given on the phone, and the others through the API."""
-        await expect(self.desk.locator(".now h2").last).to_contain_text(text)
+        await expect(self.desk.locator("#now-title")).to_contain_text(text)
         await self.next_action(de("chair.open", count=12))
         await says(self.desk, de("chair.running"))
         [self.vote] = [vote["id"] for vote in (await self.chair.show())["votes"] if vote["status"] == "open"]
@@ -202,7 +204,7 @@ class Association:
         await expect(self.desk.locator(".result")).to_be_visible()
 
     async def rules(self, reason: str) -> None:
-        await self.desk.get_by_label(de("rulings.reason"), exact=True).fill(reason)
+        await self.desk.locator("#ruling-reason").fill(reason)
         await press(self.desk, de("rulings.preview"))
         await press(self.desk, de("rulings.record"))
         await says(self.desk, de("rulings.recorded"))
@@ -215,10 +217,10 @@ class Association:
         await self.by_hand(AMENDMENT, [YES] * 5 + [NO] * 2, [YES] * 3 + [NO] * 2, "hands")
         await hears(self.wall, f"{AMENDMENT} Angenommen")
         await look(self.wall, "wall-carried")
-        await press(self.desk, de("chair.amend"))
-        await self.desk.fill("#text-0", AMENDED)
+        await move_on(self.desk, FEE)
+        await self.desk.get_by_label(de("desk.reword.text")).fill(AMENDED)
         await look(self.desk, "desk-amend", checks=False)
-        await self.next_action(de("chair.amend.save"))
+        await self.next_action(de("desk.reword.save"))
 
     async def the_chair_breaks_a_tie(self) -> None:
         await self.by_hand(AMENDED, [YES] * 4 + [NO] * 3, [YES] * 2 + [NO] * 3)
@@ -234,6 +236,7 @@ class Association:
         await look(self.phone, "phone-casting-vote", checks=False)
 
     async def the_election_takes_a_name_from_the_floor_and_two_rounds(self) -> None:
+        await move_on(self.desk, ELECTION)
         await press(self.desk, de("chair.amend.candidates"))
         await press(self.desk, de("options.more"))
         await self.desk.fill("#option-0-2", CLARA)
@@ -264,9 +267,11 @@ class Association:
         await look(self.wall, "wall-elected", checks=False)
 
     async def the_quorum_is_lost_so_the_meeting_is_adjourned(self) -> None:
+        await move_on(self.desk, HEDGES)
         await self.mark(WITHOUT_PHONE, "gone")
         await says(self.wall, "Nicht mehr beschlussfähig")
         await look(self.desk, "desk-no-quorum", checks=False)
+        await press(self.desk, de("desk.ending"))
         await press(self.desk, de("chair.adjourn"))
         await confirm(self.desk, de("chair.adjourn"))
         await says(self.phone, de("meeting.adjourned"))
@@ -274,6 +279,7 @@ class Association:
         await self.next_action(de("chair.resume"))
         await expect(self.desk.get_by_role("button", name=de("chair.resume"))).to_have_count(0)
         await self.the_room_fills()
+        await move_on(self.desk, HEDGES)
         await self.by_hand(HEDGES, [NO] * 6 + [YES], [NO] * 5)
 
     async def the_teller_could_do_nothing_else(self) -> None:

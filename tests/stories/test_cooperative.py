@@ -24,6 +24,7 @@ from tests.stories.stage import Stage
 from tests.support.paper import poppler
 from tests.support.waiting import PATIENCE_S
 from tests.web.controls import choose_from_menu
+from tests.web.desk import move_on
 from tests.web.shots import device, flaws
 from tests.web.test_meeting import RECORDED, WALL, motion
 from tests.world.keys import quick_ballot_key
@@ -128,7 +129,7 @@ class Cooperative:
     async def the_hall_decides(self, moved: Motion, desk: Page, wall: Page, phone: Page) -> None:
         """The holders take turns, so that every proxy is used in some vote."""
         holders = HOLDERS[1 + len(self.decided) :: len(MOTIONS)]
-        await expect(desk.locator(".now h2")).to_have_text(moved.text)
+        await expect(desk.locator("#now-title")).to_have_text(moved.text)
         await press(desk, f"Open the vote for {HALL + PROXIES:,} members")
         await says(wall, moved.text, "Voted: 0 of")
         await asyncio.gather(
@@ -147,7 +148,7 @@ class Cooperative:
             await shows_verdict(page, moved, self.decided[-1])
 
     async def the_chair_takes_a_motion_from_the_floor(self, desk: Page) -> None:
-        await says(desk, "No vote is waiting on the agenda.")
+        await says(desk, "All done")
         await desk.get_by_text("A motion from the floor").click()
         await desk.get_by_label("The motion", exact=True).fill(FROM_THE_FLOOR.text)
         await press(desk, "Make it the next vote")
@@ -205,6 +206,8 @@ async def test_the_meeting(stage: Stage) -> None:
             await asyncio.gather(*(coop.comes(member.email) for member in MEMBERS[1:HALL]))
             await coop.the_chair_sees_the_quorum(desk, wall)
             for moved in AGENDA:
+                if coop.decided:
+                    await move_on(desk, moved.text)
                 await coop.the_hall_decides(moved, desk, wall, phone)
             await coop.the_chair_takes_a_motion_from_the_floor(desk)
             await coop.the_hall_decides(FROM_THE_FLOOR, desk, wall, phone)

@@ -20,6 +20,7 @@ from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, review, says
 from tests.stories.stage import Stage
 from tests.support.waiting import PATIENCE_S
+from tests.web.desk import move_on
 from tests.web.shots import device
 from tests.web.test_meeting import RECORDED, WALL, look, motion
 from tests.web.test_signin import sign_in
@@ -131,7 +132,7 @@ class House:
     async def the_report_is_heard(self) -> None:
         desk = self.desk
         await desk.click("#open-notes")
-        await press(desk, f"Show it to the room: {REPORT}")
+        await press(desk, "Show it to the room")
         for page in (self.wall, self.concerned):
             await says(page, "Under discussion", REPORT)
         await desk.get_by_label(f"Notes: {REPORT}").fill(NOTES)
@@ -139,7 +140,7 @@ class House:
         await look(desk, "owners-notes")
 
     async def is_debated_and_opened(self, text: str) -> None:
-        await expect(self.desk.locator(".now h2").last).to_have_text(text)
+        await expect(self.desk.locator("#now-title")).to_have_text(text)
         await press(self.desk, "Show it to the room")
         for page in (self.wall, self.concerned):
             await says(page, "Under discussion", text)
@@ -217,7 +218,7 @@ class House:
 
     async def the_chair_excludes_the_concerned_owner(self) -> None:
         desk = self.desk
-        await desk.get_by_text("Somebody may not vote on this").click()
+        await desk.get_by_text("Exclude a member from this vote").click()
         await desk.get_by_label("Who may not vote?").fill("Nobody of that name")
         await desk.get_by_label("Why not?").fill(WHY_NOT)
         await press(desk, "Exclude from this vote")
@@ -288,18 +289,22 @@ async def test_the_meeting(stage: Stage) -> None:
             await house.the_room_fills()
             await house.the_report_is_heard()
 
+            await move_on(house.desk, ACCOUNTS)
             await house.is_debated_and_opened(ACCOUNTS)
             await house.the_server_restarts()
             await house.the_room_decides(ACCOUNTS, but(LATE))
 
             await house.one_comes_and_one_leaves_her_proxy()
+            await move_on(house.desk, TERRACE)
             await house.the_chair_excludes_the_concerned_owner()
             await house.is_debated_and_opened(TERRACE)
             await house.the_room_decides(TERRACE, but(CONCERNED))
 
+            await move_on(house.desk, RULES)
             await house.is_debated_and_opened(RULES)
             await house.the_room_decides(RULES, OWNERS, by_heads=True)
 
+            await move_on(house.desk, WRONG)
             await house.is_debated_and_opened(WRONG)
             await house.the_chair_annuls_the_wrong_text()
             await house.is_debated_and_opened(RIGHT)

@@ -18,13 +18,14 @@ from tests.stories.console import adding, changing, count_by, done, retype
 from tests.stories.console import question as summary_of
 from tests.support.waiting import PATIENCE_S
 from tests.web.controls import choose_from_menu, go
+from tests.web.desk import end_meeting, move_on
 from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
 from tests.web.test_console_codes import LATE, LIST, choose_way, give_file, make_file, saved, send_list
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
-CHANGING = "main button:not(#more, #open-notes, #open-tellers, #open-addresses, .dialog-close)"
+CHANGING = "main button:not(#more, #open-notes, #open-tellers, #open-addresses, .dialog-close, #items *)"
 """The buttons that do more than show something."""
 STATUTES, BOARD = "Shall the statutes change?", "Who shall chair?"
 
@@ -134,8 +135,7 @@ async def prepare(page, voters):
 async def end_and_print_the_minutes(page, tmp_path):
     await page.click("#open-notes")
     await page.locator("#notes textarea").fill("A long debate")
-    await page.click("button:visible:text('End the meeting')")
-    await page.click("dialog[open] button.main")
+    await end_meeting(page)
     await page.wait_for_selector("text=Print the minutes")
     await page.wait_for_selector("text=These minutes are not complete", state="detached")
     assert await page.eval_on_selector(".field > .choice", "(box) => getComputedStyle(box).display") == "flex"
@@ -160,6 +160,7 @@ async def vote_without_a_quorum(page, members):
 
 
 async def elect_in_two_rounds_from_which_one_withdraws(page, members):
+    await move_on(page, BOARD)
     await hold(page, members, [0, 1, 2])
     await page.click("text=Close the vote")
     await page.wait_for_selector("text=Hold a second round next")
@@ -298,6 +299,7 @@ async def test_with_codes_each_opening_is_compared_before_it_is_signed(club):
         await page.click("text=Close it now")
         await page.wait_for_selector(".winner")
         await look(page, "codes")
+        await move_on(page)
         await page.click("text=Open the vote for 1 member")
         await page.wait_for_selector("text=Close the vote")
         assert [voter["weight"] async for voter in club.town.organiser.voters(by_heads)] == [1]
@@ -323,8 +325,8 @@ async def test_the_desk_announces_a_vote_in_words_and_offers_no_other_while_it_i
         await annul(page)
         request = await asyncio.wait_for(delayed.get(), PATIENCE_S)
         await club.town.organiser.cancel(vote)  # This is the first step of an annulment.
-        await expect(page.get_by_text("Last vote")).to_be_visible()
-        next_vote = page.locator(".card.now", has_text="Next vote")
+        await expect(page.get_by_text("This vote was cancelled.")).to_be_visible()
+        next_vote = page.locator(".now", has_text="Not opened yet")
         await expect(next_vote).to_have_count(0)
         await look(page, "room-annulling")
         await request.continue_()

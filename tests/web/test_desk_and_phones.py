@@ -13,6 +13,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from tests.support.waiting import until
 from tests.web.controls import choose_from_menu, go
+from tests.web.desk import move_on
 from tests.web.shots import flaws
 from tests.web.test_console import club as club
 from tests.web.test_console_codes import make_file, saved
@@ -113,7 +114,7 @@ async def test_open_phones_follow_marks_and_proxies_and_a_screen_reader_hears_it
 
 async def fits_the_laptop(page, action, name):
     await expect(page.get_by_role("button", name=action)).to_be_in_viewport(ratio=1)
-    for heading in ("Agenda", "Who is present"):
+    for heading in ("Agenda", "Attendance"):
         await expect(page.get_by_role("region", name=heading, exact=True)).to_be_in_viewport(ratio=0.95)
     if folder := os.environ.get("SHOTS"):
         await page.screenshot(path=f"{folder}/desk-{name}.png")
@@ -157,7 +158,7 @@ async def the_vote_is_repeated(page):
     await page.click("#open-annul")
     await expect(page.locator("#annul-reason")).to_have_value("The sum was wrong.")
     await page.click("#annul [type=submit]")
-    await expect(page.locator(".now", has_text="Next vote")).to_contain_text("It costs 54.")
+    await expect(page.locator(".now", has_text="Not opened yet")).to_contain_text("It costs 54.")
     items = await page.locator("#notes-item option").all_text_contents()
     [annulled] = [item for item in items if item.startswith("(Annulled) ")]
     assert items.count(annulled.removeprefix("(Annulled) ")) == 1
@@ -229,7 +230,7 @@ async def test_the_chair_runs_a_meeting_from_one_desk_on_a_laptop(club):
         await page.click("text=Close it now")
         await page.wait_for_selector(".winner")
         await hears(page, "Is the roof mended? Carried")
-        await fits_the_laptop(page, "Open the vote", "verdict")
+        await fits_the_laptop(page, "Next: Are dogs allowed?", "verdict")
         await arrivals_do_not_make_the_desk_read_results_again(chair, page, ids)
         await the_vote_is_repeated(page)
         await an_election_and_a_name_come_from_the_floor(page)
@@ -238,6 +239,7 @@ async def test_the_chair_runs_a_meeting_from_one_desk_on_a_laptop(club):
 
 
 async def the_meeting_is_adjourned_and_resumed(page, phone):
+    await page.click("#open-ending")
     await page.get_by_role("button", name="Adjourn the meeting").click()
     await page.click("dialog[open] button.main")
     await expect(phone.locator("main")).to_contain_text("The meeting is adjourned")
@@ -302,8 +304,10 @@ async def test_the_desk_leads_through_the_agenda_and_has_a_way_out_when_slips_do
     await club.town.caught_up()
     async with club.hands(f"/manage/#{meeting}", **LAPTOP) as sue:
         page = sue.page
-        await page.click("text=Show the next item: Welcome")
+        await page.click("text=Show it to the room")
         await expect(page.locator("#items [aria-current]")).to_contain_text("Welcome")
+        await expect(page.locator(".room-wall")).to_contain_text("Welcome")
+        await move_on(page)
         await page.click("text=Open the vote for 4 members")
         await expect(page.locator(".hand legend").nth(2)).to_have_text("Paula weight 2 · Represented by Ann")
         await fits_the_laptop(page, "Close the vote", "hands")

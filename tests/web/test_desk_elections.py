@@ -10,6 +10,7 @@ from ballot.client.chair import Chair
 from ballot.client.member import Attendee
 from ballot.ledger.format.base64url import b64, unb64
 from tests.stories.console import list_candidates
+from tests.stories.people import says
 from tests.support import node
 from tests.support.in_process import InProcessCluster
 from tests.support.town import Town, running_town
@@ -133,11 +134,12 @@ async def test_a_withdrawal_between_rounds_is_no_change_by_the_organiser(town, c
         await page.get_by_role("button", name="A candidate withdraws").click()
         await expect(page.locator("#ruling-kind")).to_have_value("withdrew")
         await close_dialog(page)
-        await page.click(".next-action button.main")
+        await page.click(".now > footer .main")
         await expect(page.locator(".now")).to_contain_text("Ada · Bo")
         await page.get_by_role("button", name="A candidate withdraws").click()
         await page.select_option("#ruling-who", "Bo")
         await record(page, "In the next round: Ada, Cy.", "withdraws")
+        await says(page, "Bo could not take the seat")
         await page.get_by_role("button", name="prepare the round again").click()
         await expect(page.locator(".now")).to_contain_text("Ada · Cy")
     [second] = [vote["id"] for vote in (await room.chair.show())["votes"] if vote["status"] == "draft"]
@@ -182,6 +184,10 @@ async def bo_wins_the_repeat(room, first):
 async def test_annulling_an_open_runoff_undoes_a_mistaken_withdrawal(town, console):
     room, first, _ = await runoff_with_a_mistaken_withdrawal(town)
     async with console.at(room.desk) as sue:
+        await sue.page.click("#open-annul")
+        await expect(sue.page.get_by_label("stand again: Bo")).not_to_be_checked()
+        await sue.page.get_by_label("stand again: Bo").check()
+        await close_dialog(sue.page)
         await annul(sue.page)
         await expect(sue.page.locator(".now").last).to_contain_text("Open the vote")
     await bo_wins_the_repeat(room, first)

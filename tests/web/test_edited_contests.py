@@ -10,6 +10,7 @@ from tests.stories.console import changing, done, move, question
 from tests.stories.people import press
 from tests.support.nominating import NAMES, Society
 from tests.support.town import refusal
+from tests.web.desk import move_on
 from tests.web.test_chair import look
 from tests.web.test_record import vote
 from tests.web.test_rounds import counted, prepare_round
@@ -113,6 +114,7 @@ async def test_the_desk_says_that_a_winner_cannot_stand_for_another_office(town,
     async with console.at(f"{society.id}/room") as sue:
         warning = sue.page.locator(".now .notice", has_text="may hold only one office")
         await town.counted(captain)
+        await move_on(sue.page, "Vice")
         await expect(warning).to_contain_text(ada)
         await look(sue.page, "desk-office-holder")
         assert await refusal(organiser.open(vice)) == "BadDefinition"
@@ -121,6 +123,7 @@ async def test_the_desk_says_that_a_winner_cannot_stand_for_another_office(town,
         assert (await organiser.open(vice))["questions"][0]["options"] == [bo, cy]
         await vote(town, voter, vice, [[1]])
         await town.counted(vice)
+        await move_on(sue.page, "Clerk")
         await expect(sue.page.locator(".now", has_text="Clerk")).to_contain_text("may hold only one office")
         await organiser.make_ruling(captain, Ruling(0, "declined", [ada]), "She would rather be clerk.")
         await sue.page.reload()

@@ -13,6 +13,7 @@ from tests.cluster.test_meetings import called, motion
 from tests.stories.console import printed
 from tests.stories.people import confirm, press, says
 from tests.support.waiting import PATIENCE_S, until
+from tests.web.desk import move_on
 from tests.web.test_chair import cast, go, look
 from tests.web.test_console import club as club
 
@@ -64,12 +65,13 @@ async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of
         for hand in (otto, uta):
             await expect(hand.get_by_label("Yes")).to_be_checked()
         await page.evaluate(WATCH_FOR_THE_FORM)
-        await page.click(".now button.main")
+        await page.click(".now > footer > .main")
         await expect(page.locator(".winner")).to_contain_text("Carried")
         assert not await page.evaluate("window.sawTheForm")
         await says(page, "On paper or by hand: 2.")
         await expect(page.locator(".result")).not_to_contain_text("could have changed")
 
+        await move_on(page)
         await page.click("text=Open the vote for 3 member")
         await press(page, "Take this vote by show of hands")
         await confirm(page, "Count hands")

@@ -19,6 +19,7 @@ from tests.support.coded import Coded
 from tests.support.node import audits
 from tests.support.town import Town, refusal
 from tests.web.controls import choose_from_menu, go
+from tests.web.desk import move_on
 from tests.web.test_booth import END_LOGIN
 from tests.web.test_chair import annul
 from tests.web.test_chair import look as look_at_console
@@ -60,7 +61,7 @@ async def a_phone_dies_and_the_chair_is_asked(club: Club, meeting: str, bob: Vot
     await desk.click("text=Keep it open")
     [open_vote] = (await club.town.organiser.chair(unb64(meeting)).show())["votes"]
     await bob.ask_credential(await bob.fetch_election(unb64(open_vote["id"])))  # His phone dies before it casts.
-    await desk.wait_for_selector(".now > .notice:has-text('1 started, but not finished')")
+    await desk.wait_for_selector(".now-warnings > .notice:has-text('1 started, but not finished')")
     await look_at_console(desk, "begun")
     async with club.at(f"/meeting/#{meeting}", "phone") as borrowed:
         await sign_in(club.town, borrowed, BOB)
@@ -123,6 +124,7 @@ async def test_a_meeting_goes_on_whatever_happens_to_its_members(club: Club) -> 
         await ann.close()
         await a_phone_dies_and_the_chair_is_asked(club, meeting, bob, desk)
         await chair.add_vote(motion("Shall we buy oars?"))
+        await move_on(desk, "oars")
         await the_chair_is_told_of_an_offer_and_confirms_it(desk)
         await go(desk, "minutes")
         await expect(desk.locator(".minutes .annex tr", has_text="Cy").first).to_contain_text("Ann")
@@ -138,6 +140,7 @@ async def the_chair_goes_on_without_the_file(desk: Page, phone: Page, member: st
     await expect(desk.locator("#closing p:has-text('has not voted')")).to_contain_text(member)
     await desk.click("text=Close it now")
     await phone.wait_for_selector(".winner")
+    await move_on(desk)
     await desk.click("text=Open the vote for 1 member")
     await phone.wait_for_selector("#question-0")
     await look(phone, "unsigned")

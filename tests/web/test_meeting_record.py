@@ -15,6 +15,7 @@ from tests.stories.console import download, printed
 from tests.support.minutes import minutes_text
 from tests.support.town import refusal
 from tests.web.controls import go
+from tests.web.desk import TITLE, move_on
 from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
 from tests.web.test_console_codes import LIST, choose_way, give_file, make_file, saved, send_list
@@ -74,7 +75,7 @@ async def move_amendment(hall, page, text, motion_id):
     await page.fill("#motion", text)
     await shot(page, "desk-amendment")
     await page.get_by_role("button", name="Make it the next vote").click()
-    await expect(page.locator(".now h2").last).to_have_text(text)
+    await expect(page.locator(TITLE)).to_have_text(text)
     await hall.town.caught_up()
     return await hall.waiting()
 
@@ -96,11 +97,12 @@ async def test_amendments_repeats_and_substitutes_stand_where_the_chair_recorded
 
     async with console.at(f"{b64(hall.id)}/room") as ute:
         page = ute.page
-        await expect(page.locator("#items li").last).to_contain_text("1. Raise the fee?")
+        await expect(page.locator("#items li").last).to_have_text("1 Raise the fee?")
         for text, hands in (("Make it £99", (5, 1)), ("Make it £50", (2, 4))):
             await hall.hold(await move_amendment(hall, page, text, again), *hands)
             await expect(page.locator(".result .asked")).to_have_text(text)
-        await expect(page.locator(".now")).to_contain_text("The amendment was carried.")
+        await move_on(page, "Raise the fee?")
+        await expect(page.locator(".now")).to_contain_text("An amendment was carried")
         await expect(page.locator(".now .notice", has_text="amendment")).to_contain_text(["Make it £99"])
         await page.fill("#find", "eva")
         await page.get_by_role("button", name="Substitute: Eva").click()

@@ -6,6 +6,7 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import unb64
 from tests.stories.people import press
 from tests.web.controls import go
+from tests.web.desk import OUT_OF_SIGHT
 from tests.web.shots import SMALL, flaws
 from tests.web.test_chair import add_vote, save_vote
 from tests.web.test_meeting import called, motion
@@ -13,13 +14,6 @@ from tests.web.test_meeting import called, motion
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 TABS = ["Prepare", "In the room", "Minutes"]
-OUT_OF_SIGHT = """(elements) => elements.filter((element) => {
-    const { left, right, top, bottom } = element.getBoundingClientRect();
-    const x = (left + right) / 2;
-    const y = (top + bottom) / 2;
-    const edges = [[x, top + 2], [x, bottom - 2], [left + 2, y], [right - 2, y]];
-    return !edges.every((point) => element.contains(document.elementFromPoint(...point)));
-}).map((element) => element.innerText)"""
 
 
 def row(page, label):
@@ -90,7 +84,8 @@ async def test_nothing_on_the_desk_is_clipped_or_covered_on_a_small_laptop(town,
     async with console.at(meeting) as sue:
         page = sue.page
         await page.set_viewport_size({"width": 1366, "height": 768})
-        parts = page.locator("main :is(.button, .link, h1, h2, .notice, .choice, .input, .tabs a):visible")
+        kinds = ".button, .link, h1, h2, .notice, .choice, .input, .tabs a"
+        parts = page.locator(f"main :is({kinds}):not(.room-people li *):visible")
         assert await parts.evaluate_all(OUT_OF_SIGHT) == []
         await press(page, "Open the vote for 2 members")
         await page.wait_for_selector(".hand")

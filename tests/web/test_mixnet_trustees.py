@@ -19,6 +19,7 @@ from tests.stories.console import review as review_draft
 from tests.stories.people import confirm, press, says
 from tests.stories.trustees import agree_to_count, fingerprint_on
 from tests.support.waiting import PATIENCE_S, until
+from tests.web.desk import move_on
 from tests.web.test_chair import hold, look
 from tests.web.test_console import club as club
 from tests.web.test_meeting import sign_in
@@ -138,6 +139,7 @@ async def test_in_a_meeting_a_page_from_a_disk_has_one_key_and_one_tap_for_each_
             await agree_to_count(tess)
             await sue.page.wait_for_selector(f".winner:has-text('{verdict}')")
             spare = await chair.add_vote(motion())
+            await move_on(sue.page)
 
         # Nobody waits for the count of a vote that was annulled before it.
         await hold(sue.page, [ann], [0])

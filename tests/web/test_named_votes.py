@@ -15,6 +15,7 @@ from tests.cluster.test_meetings import motion
 from tests.stories.console import done
 from tests.support.town import refusal
 from tests.support.waiting import PATIENCE_S, until
+from tests.web.desk import move_on
 from tests.web.test_chair import add_vote, cast, look, save_vote
 from tests.web.test_console_codes import go
 from tests.web.test_meeting import RECORDED, arrive, sign_in, vote
@@ -165,6 +166,7 @@ async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_pa
         assert await lines_of(phone) == ["Yes (2) Bo BergCy Cole (not online)", "No (1) Ann Abel"]
         await look(phone, "meeting-names")
 
+        await move_on(page)
         await page.click("text=Open the vote for 3 members")
         await phone.wait_for_selector("text=Your vote is not secret")
         await cast(bo, 1)

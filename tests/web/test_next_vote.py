@@ -132,7 +132,7 @@ async def test_several_members_are_picked_by_their_surname_and_excluded(club, co
     await club.town.caught_up()
     async with console.at(f"{b64(chair.meeting)}/agenda") as sue:
         page = sue.page
-        await page.get_by_text("Somebody may not vote on this").click()
+        await page.get_by_text("Exclude a member from this vote").click()
         await page.get_by_label("Who may not vote?").fill("muller")
         await page.get_by_label("Why not?").fill("They are the board.")
         for name in names[:2]:

@@ -251,7 +251,7 @@ async def test_a_meetings_agenda_shows_what_its_nominations_bring(club, console)
         await look(sue.page, "nominated-agenda")
         await sue.show(f"{society.id}/room")
         await press(sue.page, "Begin the meeting")
-        await says(sue.page, "No vote needed")
+        await says(sue.page, "Unopposed")
 
 
 async def test_whatever_the_form_for_a_correction_offers_counts_once_it_is_saved(club, console):

@@ -28,12 +28,12 @@ async def send_count(teller, **totals):
 
 
 async def excluding_a_holder_names_the_giver_until_she_comes(chair, ids, desk, phone):
-    await desk.get_by_text("Somebody may not vote on this").click()
+    await desk.get_by_text("Exclude a member from this vote").click()
     await desk.get_by_label("Who may not vote?").fill("ann")
     await desk.get_by_role("checkbox", name="Ann").check()
     await desk.get_by_label("Why not?").fill("She is on the board.")
     await desk.reload()
-    await press(desk, "Somebody may not vote on this")
+    await press(desk, "Exclude a member from this vote")
     await expect(desk.get_by_role("checkbox", name="Ann")).to_be_checked()
     await press(desk, "Exclude from this vote")
     await expect(desk.locator(".now .notice.warn")).to_contain_text("Gus gave Ann a proxy, and so has no vote on this")
@@ -98,7 +98,7 @@ async def test_a_show_of_hands_is_counted_by_two_tellers_and_recorded_by_the_cha
         await press(desk, "Take this vote by show of hands")
         await confirm(desk, "Count hands")
         for page, name in ((phone, "phone"), (wall, "wall")):
-            await says(page, "Raise your hand now")
+            await says(page, "Raise your hand")
             await look(page, f"{name}-hands")
         await expect(phone.locator("main")).not_to_contain_text("You have already voted")
         await the_chair_sees_both_counts_and_adds_the_halves(desk, tilda, theo)

@@ -5,6 +5,7 @@ import pytest
 from ballot.ledger.format.base64url import b64
 from tests.cluster.test_anonymity import classes
 from tests.cluster.test_meetings import motion
+from tests.web.desk import move_on
 from tests.web.test_console import club as club
 from tests.web.test_console_codes import choose_way, go, make_file, send_list
 
@@ -34,6 +35,7 @@ async def test_a_group_shows_only_on_the_ballots_of_the_vote_that_needs_it(club)
         await page.click("text=Close the vote")
         await page.click("text=Close it now")
         await page.wait_for_selector(".winner")
+        await move_on(page)
         await page.click("text=Open the vote for 2 members")
         await page.wait_for_selector("text=Close the vote")
     assert [await classes(club.town, vote) for vote in votes] == [[("", 1), ("North", 1)], [("", 1)]]

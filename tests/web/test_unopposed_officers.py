@@ -13,6 +13,7 @@ from tests.support.drafting import Committee, contest
 from tests.support.nominating import NAMES, Society
 from tests.web.console import signed_in
 from tests.web.controls import go
+from tests.web.desk import choose_item
 from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -65,14 +66,13 @@ async def test_the_chair_is_warned_before_a_meeting_without_its_quorum_elects_th
     meeting = await meeting_with_officers(club.town, quorum=3, needs_quorum=True)
     async with console.at(f"{meeting}/room") as sue:
         page = sue.page
-        await press(page, "End the meeting")
-        question = await page.get_by_role("dialog").inner_text()
-        assert "Treasurer · Secretary" in question
-        assert "no quorum" in question
+        await says(page, "Whoever you declare is elected all the same.")
+        await press(page, "End or adjourn")
+        await expect(page.locator(".left-open strong")).to_have_text(["1. Treasurer", "2. Secretary"])
+        await expect(page.locator(".now-warnings")).to_contain_text("no quorum")
         await look(page, "ending-with-unopposed")
-        await confirm(page, "Go back")
-        await page.get_by_role("link", name="Treasurer").click()
-        await expect(page.locator("ol.agenda")).to_contain_text(ADA)
+        await choose_item(page, "Treasurer")
+        await expect(page.locator(".now")).to_contain_text(ADA)
 
 
 async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(club, console):
@@ -129,6 +129,7 @@ async def test_the_desk_says_that_the_ballot_must_be_confirmed_again(club, conso
         await society.ask("PUT", f"/api/meetings/{society.id}/attendance/{voter['id']}", {"present": True})
     async with console.at(f"{society.id}/room") as sue:
         page = sue.page
+        await choose_item(page, "Treasurer")
         opening = page.get_by_role("button", name="Open the vote")
         await expect(opening).to_be_visible()
         await society.decide(CY, 1, accept=False, reason="Stood down")
@@ -140,7 +141,7 @@ async def test_the_desk_says_that_the_ballot_must_be_confirmed_again(club, conso
         await press(page, "Put the candidates on the ballot")
         await says(page, "The ballot is up to date.")
         await go(page, "room")
-        await expect(page.locator("#items .tag")).to_have_text(["No vote needed"] * 2)
+        await expect(page.locator(".item-state")).to_have_text(["Unopposed"] * 2)
 
 
 async def test_they_keep_their_place_on_the_desk_the_phones_and_in_the_decisions(club, console):

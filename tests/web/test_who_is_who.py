@@ -9,6 +9,7 @@ from tests.stories.people import look, press, says, vote
 from tests.support.drafting import EMPLOYER, Committee, Vote, contest, employee, winners
 from tests.support.links import mailed_link
 from tests.web.controls import choose_from_menu
+from tests.web.desk import choose_item
 from tests.web.result import result_action
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -138,6 +139,7 @@ async def test_a_meeting_asks_for_another_name_if_two_people_differ_only_in_capi
     clerk = await committee.add_vote(meeting, contests=[contest("Clerk", "Ann lee", "Max")])
     async with console.at(f"{meeting}/room") as sue:
         page = sue.page
+        await choose_item(page, "Clerk")
         await says(page, "the same person?", "If not, give one of them a name that voters can tell apart")
         await expect(page.get_by_role("button", name="No, they are different")).to_have_count(0)
         await look(page, "desk-namesakes")

@@ -13,6 +13,7 @@ const ICONS = {
   lines: "M3 5.5h14M3 10h14M3 14.5h14",
   next: "M8 5l5 5-5 5",
   plus: "M10 4v12M4 10h12",
+  warning: "M10 3l8 14H2zM10 8.5v3.5M10 14.5v.01",
 };
 
 /** Draws a decorative icon. @param {keyof typeof ICONS} name */

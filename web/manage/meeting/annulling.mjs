@@ -1,5 +1,5 @@
 // @ts-check
-// Annuls the vote at hand, open or over, and makes its repeat the next vote, which can then be amended like any other.
+// Annuls any vote that was opened, and makes its repeat the next vote, which can then be amended like any other.
 
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { DEPARTURES } from "../../lib/statements/decision.mjs";
@@ -34,12 +34,11 @@ function leftOut(vote, rulings) {
 export class Annulling {
   /** By vote. @type {Record<string, Form<{reason: string, reinstate: boolean}>>} */
   #forms = {};
-  /** The repeat reaches the agenda last. Until then, another vote would pass for the next one. */
-  isUnderWay = false;
 
-  /** @param {import("./controls.mjs").Controls} controls */
-  constructor(controls) {
+  /** @param {import("./controls.mjs").Controls} controls @param {(id: string) => void} onRepeat */
+  constructor(controls, onRepeat) {
     this.controls = controls;
+    this.onRepeat = onRepeat;
     this.dialog = new Dialog(controls.desk, "annul");
   }
 
@@ -47,7 +46,7 @@ export class Annulling {
   view(vote, rulings) {
     const { desk } = this.controls;
     if (desk.isObserver || annulment(vote)) return nothing;
-    this.#forms[vote.id] ??= new Form(desk, "annul-", vote.id, { reason: "", reinstate: Boolean(vote.first_round) });
+    this.#forms[vote.id] ??= new Form(desk, "annul-", vote.id, { reason: "", reinstate: Boolean() });
     const form = this.#forms[vote.id];
     const gone = leftOut(vote, rulings);
     const label = t("agenda.annul.reinstate", { names: gone.join(", ") });
@@ -61,15 +60,19 @@ export class Annulling {
       <p>${button(t("agenda.annul.yes"), { kind: "main", type: "submit", busy: desk.busy })}</p>`;
     const annul = form.view(content, async ({ reason, reinstate }) => {
       if (!reason.trim()) return form.refuse("reason", t("agenda.reason.missing"));
-      this.isUnderWay = true;
       await this.controls.run(async () => {
         if (vote.status === "open" && vote.way !== "mail") await act(desk, "cancel", {}, vote);
-        await act(desk, "annul", { reason, repeat: null, ...(gone.length > 0 && { reinstate }) }, vote);
+        const fields = {
+          reason,
+          repeat: null,
+          yes_no_if_alone: true,
+          ...(gone.length > 0 && reinstate && { reinstate }),
+        };
+        const repeat = await act(desk, "annul", fields, vote);
+        this.onRepeat(repeat.id);
         form.clear();
         this.dialog.close();
       });
-      this.isUnderWay = false;
-      desk.page.update();
     });
     return keyed(
       vote.id,

@@ -16,7 +16,6 @@ import { nameIn, readProxies } from "../roll/proxy-list.mjs";
 import { wholeRoll } from "../roll/roll-pages.mjs";
 import { MemberList, nameOf } from "./member-list.mjs";
 import { VoteQuorum } from "./vote-quorum.mjs";
-import { waiting } from "./votes.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -32,14 +31,17 @@ export class Exclusions extends Component {
   #roll = [];
   /** By vote. @type {Record<string, Entry>} */
   #entries = {};
+  /** @type {string | undefined} */
+  #vote;
   quorum = new VoteQuorum(this.desk);
 
-  async load() {
+  /** @param {string} [vote] The one that is about to open. */
+  async load(vote) {
     const { exclusions } = await api.get(`${this.desk.meetingPath}/exclusions`);
     this.#proxies = (exclusions.length && (await readProxies(this.desk))?.proxies) || [];
     this.#all = exclusions;
-    const [next] = waiting(this.desk.meeting);
-    await this.quorum.load(this.from(next?.id)[0]?.vote);
+    this.#vote = vote;
+    await this.quorum.load(exclusions.find((exclusion) => exclusion.vote === vote)?.vote);
   }
 
   /** @param {string} vote */
@@ -48,7 +50,17 @@ export class Exclusions extends Component {
   }
 
   /** @param {{id: string}} vote One that is not opened yet. */
-  view({ id: vote }) {
+  view(vote) {
+    return html`${this.notices(vote)} ${this.form(vote)}`;
+  }
+
+  /** Draws the link to the form. @param {{id: string}} vote */
+  form({ id }) {
+    return this.desk.isObserver ? nothing : keyed(id, this.#form(id));
+  }
+
+  /** Names who is excluded, and who loses a vote by that. @param {{id: string}} vote */
+  notices({ id: vote }) {
     const { desk } = this;
     const excluded = this.from(vote);
     const isExcluded = (/** @type {{id: string}} */ { id }) => excluded.some(({ member }) => member.id === id);
@@ -56,15 +68,14 @@ export class Exclusions extends Component {
     /** @param {Schemas["ExclusionView"]} exclusion */
     const line = ({ member, reason }) => {
       const lift = () =>
-        desk.try(() => api.delete(`/api/elections/${vote}/exclusions/${member.id}`).then(() => this.load()));
+        desk.try(() => api.delete(`/api/elections/${vote}/exclusions/${member.id}`).then(() => this.load(this.#vote)));
       const tool = desk.isObserver ? nothing : linkButton(t("agenda.exclude.lift"), lift);
       return notice({ title: t("agenda.excluded", { name: name(member) }), text: html`${asWritten(reason)} ${tool}` });
     };
     const lost = this.#proxies
       .filter(({ member, holder, present }) => isExcluded(holder) && !isExcluded(member) && !present)
       .map(({ member, holder }) => t("agenda.excluded.giver", { name: name(member), holder: name(holder) }));
-    return html`${excluded.map(line)} ${lost.map((text) => notice({ kind: "warn", text }))}
-      ${desk.isObserver ? nothing : keyed(vote, this.#form(vote))}`;
+    return html`${excluded.map(line)} ${lost.map((text) => notice({ kind: "warn", text }))}`;
   }
 
   /** @param {string} vote */
@@ -95,7 +106,7 @@ export class Exclusions extends Component {
         form.clear();
         list.query = "";
         dialog.close();
-        await this.load();
+        await this.load(this.#vote);
       });
     });
     const open = () => this.#readRoll().then(() => desk.problem || dialog.open());

@@ -15,13 +15,18 @@ import { tidyContest } from "../contests/tidy.mjs";
 import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
 import { blankMotion } from "./editor.mjs";
-import { itemsOf } from "./items.mjs";
-import { held, putFirst, waiting } from "./votes.mjs";
+import { putFirst, waiting } from "./votes.mjs";
 
 export class Floor extends Component {
   /** `amends` is the id of the motion that it amends, or "". */
   form = new Form(this.desk, "", `floor:${this.desk.election.id}`, { motion: null, amends: "" });
   dialog = new Dialog(this.desk, "floor");
+
+  /** @param {import("./focus/steps.mjs").Steps} steps */
+  constructor(steps) {
+    super(steps.desk);
+    this.steps = steps;
+  }
 
   get #motion() {
     return this.form.values.motion ?? blankMotion(this.desk.meeting);
@@ -33,11 +38,12 @@ export class Floor extends Component {
     );
   }
 
-  /** It suggests the motion that the room is shown, or else the one that the last vote was to amend. */
+  /** It suggests the motion that the room is shown, or the one that the item in focus amends or has to be reworded for. */
   #open() {
-    const { desk } = this;
-    const last = itemsOf(desk).find(({ id }) => id === held(desk.meeting).at(-1)?.id);
-    if (!this.#motion.text) this.form.set({ amends: desk.meeting.agenda?.debated ?? last?.amends });
+    const { business } = this.steps;
+    const { focus } = business;
+    const amended = business.entriesOf(focus)[0]?.kind === "reword" ? focus : business.item(focus)?.amends;
+    if (!this.#motion.text) this.form.set({ amends: this.desk.meeting.agenda?.debated ?? amended });
     this.dialog.open();
   }
 
@@ -73,10 +79,11 @@ export class Floor extends Component {
     if (!motion.text.trim()) return form.refuse("motion", t("chair.floor.missing"));
     const fault = firstFault([motion]);
     if (fault) return desk.refuse(fault.field, fault.text);
-    await desk.try(async () => {
+    await this.steps.controls.run(async () => {
       const vote = await api.post(`${desk.meetingPath}/votes`, { contests: [tidyContest(motion)], amends });
       form.clear();
       this.dialog.close();
+      this.steps.business.choose(vote.id);
       await putFirst(desk, [vote]);
     });
     if (!desk.problem) document.querySelector(".now .main")?.scrollIntoView({ block: "center" });

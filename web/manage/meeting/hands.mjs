@@ -36,6 +36,9 @@ const isAnsweredAtOnce = ({ votes: { questions } }) => questions.length === 1 &&
 const lacksAnswer = (form, member) =>
   isAnsweredAtOnce(form) && form.votes.tickOf(member) === "hand" && !form.hasAnswer(member);
 
+/** @param {PaperForm} form */
+const kindOf = (form) => (form.votes.state.voters.some(({ slip }) => slip) ? "slips" : "hands");
+
 export class Hands {
   /** Those of the vote that is open, or waits for its hands. @type {PaperForm | null} */
   #form = null;
@@ -120,15 +123,20 @@ export class Hands {
     return this.isTeller || !this.desk.isObserver;
   }
 
+  /** Whether this vote's hands are loaded. @param {{id: string}} vote */
+  isFor({ id }) {
+    return this.#form?.votes.election.id === id;
+  }
+
   /** How many are ticked off in the vote at hand. */
   get count() {
     return this.#form?.votes.state.voters.length ?? 0;
   }
 
-  /** Before a vote opens. @param {Schemas["VoterView"][]} members All on the meeting's list. @param {unknown} printSlips */
-  withoutPhone(members, printSlips) {
+  /** Before a vote opens. @param {Schemas["VoterView"][]} members All on the meeting's list. @param {boolean} hasSlips */
+  withoutPhone(members, hasSlips) {
     const phoneless = members.filter(({ id }) => this.#withoutPhone.has(id));
-    const text = html`${asWritten(someOf(phoneless, nameOf))}<br />${t(printSlips === nothing ? "hands.without.text" : "slips.without.text")} ${printSlips}`;
+    const text = html`${asWritten(someOf(phoneless, nameOf))}<br />${t(hasSlips ? "slips.without.text" : "hands.without.text")}`;
     return phoneless.length ? notice({ title: t("hands.without", { count: phoneless.length }), text }) : nothing;
   }
 
@@ -282,19 +290,25 @@ export class Hands {
     const form = this.#form;
     if (this.#isClosing) return progress({ label: t("next.counting") });
     if (!form || !this.#mayEnter) return notice({ text: t("hands.waits") });
-    const onClick = () => {
-      const batches = form.batches();
-      if (batches) controls.run(() => this.#enter(form, batches));
-    };
-    const kind = form.votes.state.voters.some(({ slip }) => slip) ? "slips" : "hands";
-    const record = html`<div class="actions next-action">${button(t(`${kind}.enter`), { kind: "main", busy: desk.busy, onClick })}</div>`;
+    const kind = kindOf(form);
     // For a box that has more or fewer slips than were ticked off.
     const list = html`<p class="hint">${t("hands.correct.hint")}</p>${this.#members(form, false)}`;
     const corrections = moreFields({ id: "correct-hands", label: t("hands.correct"), content: list });
     return html`<div id="hands"><p>${t(isTeller ? "teller.lead" : `${kind}.enter.lead`)}</p>
       ${this.#lost.length ? notice({ kind: "warn", title: this.#lost.map(memberName).join(", "), text: t("hands.lost") }) : nothing}
       ${isTeller ? nothing : [comparisonView(form, this.#reports), this.#forAllOthers(form)]} ${form.view()}
-      ${isTeller ? sendingView(form, this.#reports, controls) : record} ${desk.meeting?.code_file_lost_at ? nothing : corrections}</div>`;
+      ${isTeller ? sendingView(form, this.#reports, controls) : nothing} ${desk.meeting?.code_file_lost_at ? nothing : corrections}</div>`;
+  }
+
+  /** Draws the chair's button that records what she has entered. */
+  recordButton() {
+    const form = this.#form;
+    if (!form || this.#isClosing || this.desk.isObserver) return nothing;
+    const onClick = () => {
+      const batches = form.batches();
+      if (batches) this.controls.run(() => this.#enter(form, batches));
+    };
+    return button(t(`${kindOf(form)}.enter`), { kind: "main", busy: this.desk.busy, onClick });
   }
 
   /** Where hands are entered by name, the chair taps the few, and then one button for all others. @param {PaperForm} form */

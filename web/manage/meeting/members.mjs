@@ -70,8 +70,8 @@ export class Members {
     /** @param {Member} member */
     const isListed = (member) => this.#filter === "all" || this.#isPresent(member) === (this.#filter === "present");
     return html`<div class="two">${list.searchField(t("chair.find"))}${filter}</div>
-      ${desk.isObserver ? nothing : html`<p class="hint">${t(desk.election.organiser_key ? "chair.find.codes" : "chair.find.hint")}</p>`}
-      ${this.substitute.view(this.roll)} ${list.rows(this.roll, (member) => this.#row(member), isListed)}`;
+      ${this.substitute.view(this.roll)} ${list.rows(this.roll, (member) => this.#row(member), isListed)}
+      ${desk.isObserver ? nothing : html`<p class="hint">${t(desk.election.organiser_key ? "chair.find.codes" : "chair.find.hint")}</p>`}`;
   }
 
   /** Proxies that give their holders no ballot, although the members may have gone home. */

@@ -54,6 +54,11 @@ export class Notes extends Autosave {
     return this.field(id, { label, lines: true });
   }
 
+  /** Lets the box in the room follow the meeting again. */
+  follow() {
+    this.chosen.clear();
+  }
+
   /** One box for each item. */
   view() {
     const boxes = this.#items.map((item) => keyed(item.id, this.#box(item)));

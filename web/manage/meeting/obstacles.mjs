@@ -24,50 +24,15 @@ const SCREENS = {
 export class Obstacles extends Component {
   /** @type {Schemas["Obstacle"][]} */
   #found = [];
-  /** The ballot for which they were last looked up in a running meeting. */
-  #checked = "";
 
   /** Throws Refused, NoAnswer. */
   async load() {
     this.#found = (await api.get(`${this.desk.meetingPath}/obstacles`)).obstacles;
   }
 
-  /**
-   * In a running meeting. Every arrival refreshes the desk, so this asks only if the answer may have changed.
-   * @param {Schemas["ElectionView"] | undefined} next @param {boolean} mayBeRuled
-   */
-  async loadInSession(next, mayBeRuled) {
-    const { election, path } = this.desk;
-    const ballot = JSON.stringify([next?.id, next?.questions]);
-    if (next && (mayBeRuled || ballot !== this.#checked)) {
-      // A meeting's own answer leaves the nominations out.
-      if (election.one_office || (await api.get(path)).nominations === "pending") await this.load();
-      else this.#found = [];
-    }
-    this.#checked = ballot;
-  }
-
-  /** The votes that wait for the nominations. A change to any nomination takes all nominees off the ballots. */
-  get unconfirmed() {
-    /** @type {Schemas["ElectionView"][]} */
-    const votes = waiting(this.desk.meeting);
-    return votes.filter(({ id }) => this.#pending.some(({ vote }) => vote === id));
-  }
-
-  get #pending() {
-    return this.#found.filter(({ refusal }) => refusal === "NominationsPending");
-  }
-
-  /** Names those votes, and leads to the nominations. */
-  confirmation() {
-    const titles = this.unconfirmed.map(({ title }) => title);
-    return titles.length ? this.#reason(this.#pending[0], titles) : nothing;
-  }
-
-  /** Names somebody on this ballot who already holds an office. @param {Schemas["ElectionView"] | undefined} next */
-  holder(next) {
-    const found = this.#found.find(({ vote, cause }) => vote === next?.id && cause === "holds_office");
-    return found && this.desk.election.one_office ? notice({ kind: "warn", text: causeText(found) }) : nothing;
+  /** Draws what stops this vote. @param {Schemas["Obstacle"]} obstacle @param {Schemas["ElectionView"]} vote */
+  notice(obstacle, vote) {
+    return this.#hasOtherScheme(vote) ? this.#stray(vote) : this.#reason(obstacle, [vote.title]);
   }
 
   /** For the rows of the summary. @returns {import("../next.mjs").Step[]} */
@@ -114,7 +79,12 @@ export class Obstacles extends Component {
   /** A secret vote that was given another ballot scheme than the meeting's trustees serve. @param {Schemas["ElectionView"]} vote */
   #strays(vote) {
     const isStopped = this.#found.some((obstacle) => obstacle.vote === vote.id && obstacle.refusal !== "RollEmpty");
-    return isStopped && !vote.named && takesTurns(vote) !== takesTurns(this.desk.election);
+    return isStopped && this.#hasOtherScheme(vote);
+  }
+
+  /** @param {Schemas["ElectionView"]} vote */
+  #hasOtherScheme(vote) {
+    return !vote.named && takesTurns(vote) !== takesTurns(this.desk.election);
   }
 
   /** @param {Schemas["ElectionView"]} vote */

@@ -1,55 +1,53 @@
 // @ts-check
-// The agenda on the chair's desk: where the meeting stands, and what the room is shown.
+// The agenda on the chair's desk, with the state of each item. Choosing one puts it in focus.
 
 import { inNumberedOrder } from "../../meeting/order.mjs";
 import { asWritten } from "../../ui/components.mjs";
+import { icon } from "../../ui/controls.mjs";
+import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { isAllUnopposed } from "../next.mjs";
-import { address } from "../route.mjs";
-import { rowButton } from "./controls.mjs";
-import { itemsOf, showForDebate } from "./items.mjs";
-import { putFirst, stateOf, waiting } from "./votes.mjs";
+import { stateOfItem } from "./item-state.mjs";
+import { itemsOf } from "./items.mjs";
 
-/**
- * @import { Schemas } from "#api"
- * @import { Desk } from "../desk.mjs"
- */
+/** @import { Business } from "./business.mjs" */
 
-/** The screen that shows its result, or "". @param {Schemas["MeetingView"]} meeting @param {Schemas["ElectionView"]} vote */
-function resultAddress(meeting, vote) {
-  if (vote.eid) return address(vote.id, "results");
-  return isAllUnopposed(vote) ? address(meeting.id, "agenda") : "";
+const NEEDS_ATTENTION = ["count", "ruling", "further_round", "repeat", "reword"];
+const MARKS = { due: icon("warning"), done: icon("check"), waiting: nothing, void: nothing };
+
+/** @param {Business} business @param {string} id @returns {keyof typeof MARKS} */
+function progressOf(business, id) {
+  const entries = business.entriesOf(id);
+  const vote = business.vote(id);
+  if (entries.some(({ kind }) => NEEDS_ATTENTION.includes(kind)) || business.vacanciesOf(id).length) return "due";
+  if (entries.length) return "waiting";
+  return vote && (annulment(vote) || vote.status === "cancelled") ? "void" : "done";
 }
 
-/** @param {Desk} desk @param {boolean} isVoteOpen */
-export function runningOrder(desk, isVoteOpen) {
-  const meeting = /** @type {Schemas["MeetingView"]} */ (desk.meeting);
-  /** @param {Schemas["ItemView"]} item */
-  const line = (item) => {
-    const vote = meeting.votes.find(({ id }) => id === item.id);
-    const isShown = meeting.agenda?.debated === item.id;
-    const isToCome = !vote || waiting(meeting).includes(vote);
-    const title = asWritten(item.title);
-    const result = vote && resultAddress(meeting, vote);
-    const amended = itemsOf(desk).find(({ id }) => id === item.amends);
-    return html`<li aria-current=${isShown || vote?.status === "open" ? "step" : nothing}>
-      <p>${item.number ? `${item.number}. ` : nothing}<strong>${result ? html`<a href=${result}>${title}</a>` : title}</strong>
-        ${vote && !isToCome ? html`<span class="tag">${stateOf(vote)}</span>` : nothing}
-        ${isShown ? html`<span class="tag">${t("agenda.shown")}</span>` : nothing}</p>
-      ${amended ? html`<p class="soft small">${t("meeting.amends", { title: amended.title })}</p>` : nothing}
-      ${isToCome && !isVoteOpen && !desk.isObserver ? showButton(desk, item, isShown) : nothing}
+/** @param {Business} business @param {(id: string) => unknown} onChoose */
+export function runningOrder(business, onChoose) {
+  const { focus, subjects } = business;
+  // A further round stands with its first, as an amendment does with its motion.
+  const placed = itemsOf(business.desk).map((item) => ({
+    ...item,
+    amends: item.amends ?? business.vote(item.id)?.first_round,
+  }));
+  /** @param {import("./items.mjs").Item} item */
+  const line = ({ id, number, title }) => {
+    const progress = progressOf(business, id);
+    const state = stateOfItem(business, id);
+    const motion = business.item(business.item(id)?.amends);
+    return html`<li data-progress=${progress}>
+      <button type="button" aria-current=${id === focus ? "step" : nothing} @click=${() => onChoose(id)}>
+        <span class="item-number">${number ?? nothing}</span>
+        <span class="item-words"><strong>${asWritten(title)}</strong>
+          ${motion ? html`<small>${t("meeting.amends", { title: motion.title })}</small>` : nothing}
+          ${state ? html`<small class="item-state">${state}</small>` : nothing}</span>
+        ${MARKS[progress]}
+      </button>
     </li>`;
   };
-  return html`<h2>${t("stage.agenda")}</h2><ol class="items" id="items">${inNumberedOrder(itemsOf(desk)).map(line)}</ol>`;
-}
-
-/** @param {Desk} desk @param {Schemas["ItemView"]} item @param {boolean} isShown */
-function showButton(desk, item, isShown) {
-  const toggle = () =>
-    desk.try(async () => {
-      if (item.is_vote && !isShown) await putFirst(desk, [item]);
-      await showForDebate(desk, isShown ? null : item.id);
-    });
-  return rowButton(t(isShown ? "agenda.hide" : "agenda.show"), item.title, toggle);
+  return html`<div class="split"><h2>${t("stage.agenda")}</h2>
+      <span class="soft">${t(subjects.length ? "desk.open" : "desk.open.none", { count: subjects.length })}</span></div>
+    <ol class="items" id="items">${inNumberedOrder(placed).map(line)}</ol>`;
 }

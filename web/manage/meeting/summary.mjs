@@ -157,7 +157,9 @@ export class Screen extends Component {
 
   /** @param {Step[]} faults */
   #nextStep([fault]) {
-    const whenReady = this.#has("invite") && !this.#invitations ? "invite" : "room";
+    const mayInvite = this.#has("invite") && !this.#invitations;
+    const mayPrint = this.#has("letters") && !this.#meeting.agenda?.letters_printed;
+    const whenReady = (mayInvite && "invite") || (mayPrint && "letters") || "room";
     const label = t(fault ? "onward" : `chair.go.${whenReady}`);
     const onClick = () => this.desk.go(fault?.screen ?? whenReady);
     return button(label, { kind: "main", onClick });

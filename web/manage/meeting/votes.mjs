@@ -21,6 +21,10 @@ export const waiting = (meeting) => unopened(meeting).filter((vote) => !isAllUno
 
 export const held = ({ votes }) => votes.filter(({ eid }) => eid);
 
+/** @param {import("#api").Schemas["ElectionView"]} vote */
+export const hasCandidates = ({ questions, question_ids: ids }) =>
+  questions.some(({ method }, number) => !traitsOf(method).isMotion || ids?.[number]?.nominee);
+
 /** For adding a vote. It says whether it is named only if the meeting's votes are otherwise. */
 export const ownNaming = ({ election }, { named = election.named }) => (named === election.named ? {} : { named });
 

@@ -128,7 +128,7 @@ export function roundFields(desk, id, results) {
     });
   const asksMajority =
     open.every((number) => traitsOf(questions[number].method).takesMajority) && (!isPreset || form.values.field);
-  const isChanged = Object.keys(roundBody(id)).length > 0;
+  const isChanged = Object.keys(changesTo(id)).length > 0;
   const summary = isPreset || !asksMajority ? "round" : "round.usual";
   /** @param {number} number */
   const announced = (number) => {
@@ -163,26 +163,15 @@ export function withdrawalButton(results) {
   return html`<p>${linkButton(t("round.withdraw"), () => beginWithdrawal(question))}</p>`;
 }
 
-/**
- * Somebody on the draft of a further round who has left since. The `results` are those of the round before.
- * @param {import("#api").Schemas["ElectionView"]} round @param {Results} results
- */
-export function departedFrom({ contests }, { rulings = [] }) {
-  const departures = rulings.filter(
-    ({ kind, taken_back: takenBack }) => !takenBack && !["tie", "accepted"].includes(kind),
-  );
-  return (contests ?? []).flatMap(({ continues, candidates = [] }) => {
-    const gone = departures.flatMap((ruling) => (ruling.question === continues ? ruling.candidates : []));
-    return candidates.filter(({ name = "", earlier_name: earlier }) => gone.includes(earlier || name));
-  })[0]?.name;
-}
-
 /** @param {Record<string, string>} answers */
 const tidyAnswers = (answers = {}) =>
   Object.fromEntries(Object.entries(answers).map(([detail, answer]) => [detail, tidyText(answer)]));
 
-/** The fields of POST …/second-round. @param {string} id */
-export function roundBody(id) {
+/** The fields of POST …/second-round. A lone candidate faces Yes and No, or one vote would elect her. @param {string} id */
+export const roundBody = (id) => ({ ...changesTo(id), yes_no_if_alone: true });
+
+/** What the organiser has changed about the round. @param {string} id */
+function changesTo(id) {
   const { field: standing, needs, names, limits, details } = plans.get(id)?.values ?? BLANK;
   const nominated = Object.entries(names).flatMap(([question, typed]) =>
     namesIn(typed).map((name) => ({

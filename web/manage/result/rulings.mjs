@@ -69,15 +69,11 @@ export class Rulings {
     return isPossible && { label: t(awaitsRuling(results) ? "rulings.tie" : "rulings"), onClick: this.open };
   }
 
-  /**
-   * Draws the dialog with a button that opens it, for a screen that has no menu.
-   * @param {Results} results @param {{id: string}} election The election of these results, or a meeting's vote.
-   */
-  view(results, election) {
+  /** Draws the dialog with a link that opens it. @param {Results} results @param {{id: string}} vote A meeting's. */
+  link(results, vote) {
+    this.#follow(results, vote);
     const item = this.menuItem(results);
-    const dialog = this.dialogView(results, election);
-    return html`${this.status(results)}
-      ${item ? html`<div class="actions no-print">${button(item.label, { onClick: item.onClick })}</div>` : nothing}${dialog}`;
+    return [item ? linkButton(item.label, item.onClick) : nothing, this.dialogView(results, vote)];
   }
 
   /** Says that a ruling was recorded, or that some have to wait. @param {Results} results */
@@ -137,7 +133,10 @@ export class Rulings {
     const setNewVote = (/** @type {boolean} */ newVote) => this.#change({ newVote });
     const newVote = checkbox("ruling-new-vote", t("rulings.new_vote"), this.#entry.values.newVote, setNewVote);
     const onInput = (/** @type {string} */ reason) => this.#change({ reason }, this.#preview);
-    const words = { label: t("rulings.reason"), hint: t("rulings.reason.hint") };
+    const usual = usualReason(kind);
+    const words = usual
+      ? { label: t("rulings.reason.optional"), hint: t("rulings.reason.usual", { reason: usual }) }
+      : { label: t("rulings.reason"), hint: t("rulings.reason.hint") };
     const reason = this.#entry.field("reason", { ...words, maxlength: MAX_REASON, onInput });
     return html`
       <form novalidate @submit=${submitting(() => this.#submit(results, ruling))}>
@@ -181,7 +180,8 @@ export class Rulings {
 
   /** Asks for the preview, or records what was previewed. @param {Results} results @param {Ruling} ruling */
   #submit(results, { kind, election, body: fields, tie, freesSeat }) {
-    const [route, reason] = [kind === "take_back" ? "rulings/take-back" : "rulings", this.#entry.values.reason.trim()];
+    const route = kind === "take_back" ? "rulings/take-back" : "rulings";
+    const reason = this.#entry.text("reason") || usualReason(kind);
     const chosen = this.#entry.values.chosen.filter((name) => tie?.candidates.includes(name));
     if (tie && [0, tie.candidates.length].includes(chosen.length))
       return this.desk.refuse("ruling-chosen", t("rulings.chosen.wrong"));
@@ -201,6 +201,9 @@ export class Rulings {
     return this.desk.tryOrReread(this.#preview ? record : preview, this.reload);
   }
 }
+
+/** Returns the reason that is recorded if none is typed, or "" where the organiser must give one. @param {string} kind */
+const usualReason = (kind) => (kind === "accepted" ? t("rulings.reason.accepted") : "");
 
 /** It stays the same when other rulings come and go. @param {Ruling} ruling */
 const keyOf = ({ kind, election, label, tie, body }) =>

@@ -1,0 +1,216 @@
+"""The chair's desk follows the open business, and keeps every warning and action in sight."""
+
+import os
+import re
+import secrets
+
+import pytest
+from playwright.async_api import Page, expect
+
+from ballot.ledger.format.base64url import b64
+from ballot.voting import codes
+from tests.stories.people import confirm, press, says
+from tests.support.coded import Coded
+from tests.support.drafting import Committee, Vote, contest, winners
+from tests.web.console import signed_in
+from tests.web.controls import choose_language
+from tests.web.desk import OUT_OF_SIGHT, TITLE, choose_item, move_on
+from tests.web.shots import SIZES, SMALL, Pages, flaws
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+LAPTOP = {"width": 1366, "height": 768}
+DUES = "That the annual subscription be raised from £90 to £120 with effect from 1 September."
+AMENDED = DUES.replace("£120", "£105")
+LONG_NAME = "Maximiliane von Hohenzollern-Sigmaringen und zu Württemberg"
+IN_SIGHT = """.now > :is(header, .tools, footer) :is(h2, .button, .link, a):visible,
+    .now-warnings :is(.notice, .choice, .link):visible, .now-body > .notice, .now-facts, .winner,
+    #items button, .room-actions .button:visible, .room-wall, .room-side > a, .presence, .tabs a"""
+
+
+def motion(text: str) -> dict:
+    return {"contests": [contest(text, "Yes", "No", "Abstain", method="motion", id="motion")]}
+
+
+async def is_all_in_sight(page: Page, name: str) -> None:
+    """With SHOTS, it saves a picture in each language, and one on a phone."""
+    folder = os.environ.get("SHOTS")
+    await expect(page.locator(".now > footer .button.main:not(dialog *, .busy)")).to_have_count(1)
+    for language, code in (("Deutsch", "de"), ("Français", "fr"), ("English", "en")):
+        await choose_language(page, language)
+        await expect(page.locator("html")).to_have_attribute("lang", code)
+        if folder:
+            await page.screenshot(path=f"{folder}/desk-{name}-{code}.png")
+        assert await page.locator(IN_SIGHT).evaluate_all(OUT_OF_SIGHT) == [], (name, language)
+        overflow = await page.locator(".now-warnings").evaluate("(part) => part.scrollHeight - part.clientHeight")
+        assert overflow <= 1, (name, language)
+    await page.set_viewport_size(SIZES["phone"]["viewport"] if folder else SMALL["viewport"])
+    if folder:
+        await page.screenshot(path=f"{folder}/desk-{name}-phone.png", full_page=True)
+    assert await flaws(page) == []
+    await page.set_viewport_size(LAPTOP)
+
+
+async def open_next(page: Page, committee: Committee, meeting: str) -> Vote:
+    await page.get_by_role("button", name="Open the vote for").click()
+    await says(page, "Close the vote")
+    votes = (await committee.ask("GET", f"/meetings/{meeting}"))["votes"]
+    [opened] = [vote["id"] for vote in votes if vote["status"] == "open"]
+    return Vote(committee, opened, meeting)
+
+
+async def a_tie_is_left_for_later(page: Page, committee: Committee, meeting: str) -> None:
+    await says(page, "In a tie, the computer draws lots.")
+    await is_all_in_sight(page, "lot")
+    await press(page, "Change the tie rule")
+    await page.get_by_label("It is settled after the count").check()
+    await press(page, "Save the tie rule")
+    await expect(page.locator(".now-facts")).to_contain_text("You settle it after the count")
+    vote = await open_next(page, committee, meeting)
+    await is_all_in_sight(page, "running")
+    await vote.count({"Colin Brandt": 3, "Priya Nair": 3})
+    await says(page, "How do your rules settle a tie?", "Hold a second round next")
+    await is_all_in_sight(page, "tied")
+    await page.get_by_label("By a casting vote or a lot").check()
+    await expect(page.locator(".now > footer .main")).to_have_text("Settle the tie")
+    await page.get_by_label("By a second ballot").check()
+    await press(page, "Come back to it later")
+
+
+async def an_amendment_is_carried_by_hands_and_reworded(page: Page, committee: Committee, meeting: str) -> None:
+    await press(page, "Show it to the room")
+    await expect(page.locator(".room-wall")).to_contain_text("Under discussion")
+    await press(page, "A motion from the floor")
+    await page.fill("#motion", "Replace “£120” by “£105”")
+    await press(page, "Make it the next vote")
+    await expect(page.locator(TITLE)).to_contain_text("Replace")
+    await press(page, "Show of hands")
+    await page.locator(".pile").first.get_by_label("Yes").check()
+    await press(page, "All others: Yes")
+    await press(page, "Record the hands")
+    await expect(page.locator(".winner")).to_have_text("Carried.")
+    await choose_item(page, DUES)
+    await expect(page.get_by_role("button", name="Open the vote")).to_have_count(0)
+    await is_all_in_sight(page, "amended")
+    await press(page, "Save the new wording")
+    await says(page, "This is still the old wording.")
+    await page.get_by_label("The wording that the room votes on").fill(AMENDED)
+    await press(page, "Save the new wording")
+    await expect(page.locator(TITLE)).to_have_text(AMENDED)
+    await (await open_next(page, committee, meeting)).count(7)
+    await expect(page.locator(".winner")).to_have_text("Carried as amended.")
+
+
+async def the_ending_leads_back_to_what_is_open(page: Page, committee: Committee, meeting: str) -> None:
+    await press(page, "End or adjourn")
+    await says(page, "2 items are still open", "there can be no second ballot", "elected without being declared")
+    await is_all_in_sight(page, "ending")
+    await move_on(page, "Secretary")
+    await press(page, "Hold a second round next")
+    await (await open_next(page, committee, meeting)).count({"Priya Nair": 7})
+    await expect(page.locator(".winner")).to_contain_text("Priya Nair wins")
+    await move_on(page, "Librarian")
+    await press(page, "Declare elected")
+    await expect(page.locator(".room-wall")).to_contain_text("Dee Zane")
+    await press(page, "Record who accepts or declines")
+    await press(page, "Show what would change")
+    await press(page, "Record the ruling")
+    await says(page, "The ruling is recorded.")
+    await is_all_in_sight(page, "declared")
+    await press(page, "End the meeting")
+    await confirm(page, "End the meeting")
+    await says(page, "Print the minutes")
+
+
+async def test_the_chair_is_led_through_a_tie_an_amendment_and_an_unopposed_officer(pages: Pages) -> None:
+    committee = await Committee.of(pages.town)
+    meeting = await committee.meeting([LONG_NAME], title="Larkfield Choir AGM", quorum=2)
+    await committee.ask("POST", f"/meetings/{meeting}/items", {"title": "Welcome and apologies"})
+    secretary = await committee.add_vote(meeting, contests=[contest("Secretary", "Colin Brandt", "Priya Nair")])
+    await committee.add_vote(meeting, **motion(DUES))
+    await committee.add_vote(meeting, contests=[contest("Librarian", "Dee Zane", if_unopposed="elected")])
+    for member in (await committee.ask("GET", f"/elections/{meeting}/roll"))["voters"]:
+        await committee.ask("PUT", f"/meetings/{meeting}/attendance/{member['id']}", {"present": True})
+    login = signed_in(pages.town.organiser_account)
+    async with pages.at(f"/manage/#{meeting}/room", script=login, viewport=LAPTOP) as page:
+        await press(page, "Show it to the room")
+        await expect(page.locator(".room-wall")).to_contain_text("Welcome and apologies")
+        await move_on(page, "Secretary")
+        await a_tie_is_left_for_later(page, committee, meeting)
+        await an_amendment_is_carried_by_hands_and_reworded(page, committee, meeting)
+        await the_ending_leads_back_to_what_is_open(page, committee, meeting)
+    assert winners(await secretary.results()) == [["Priya Nair"]]
+
+
+async def test_an_earlier_vote_is_annulled_and_a_motion_keeps_its_old_wording(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    accounts, dues = [await committee.add_vote(meeting, **motion(text)) for text in ("Accounts", DUES)]
+    amendment = await committee.add_vote(meeting, amends=dues.id, **motion("Less"))
+    for vote in (accounts, amendment):
+        await vote.open()
+        await vote.count(7)
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await move_on(page, "subscription")
+        await press(page, "Keep the old wording")
+        await says(page, "The motion still has its old wording.")
+        await (await open_next(page, committee, meeting)).count(7)
+        await expect(page.locator(".winner")).to_have_text(re.compile("^Carried(?! as amended)"))
+        await choose_item(page, "Accounts")
+        await page.click("#open-annul")
+        await page.fill("#annul-reason", "The sum was wrong.")
+        await press(page, "Annul and repeat")
+        await says(page, "Repeated vote", "Open the vote for 3 members")
+    assert (await accounts.results())["annulled"] == "The sum was wrong."
+
+
+async def test_a_vacant_seat_is_stated_and_its_only_nominee_faces_yes_and_no(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    auditor = await committee.add_vote(meeting, contests=[contest("Auditor", "Ada", "Bo")])
+    await auditor.open()
+    await auditor.count({"Ada": 6, "Bo": 1})
+    for name in ("Ada", "Bo"):
+        await auditor.post("/rulings", question=0, kind="declined", candidates=[name], reason="No time.")
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await says(page, "“Auditor” has 1 vacant seat.")
+        await press(page, "Nominate candidates")
+        await page.get_by_label("New candidates, one on each line").fill("Cy")
+        await page.click(".now > footer .main")
+        further_round = await open_next(page, committee, meeting)
+    assert (await further_round.get())["questions"][0]["options"] == ["Cy", "None of these"]
+
+
+async def test_the_desk_leads_from_an_office_that_is_still_open_to_its_repeat(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting(["Bo"], one_office=True, quorum=4, needs_quorum=True)
+    treasurer = await committee.add_vote(meeting, contests=[contest("Treasurer", "Ada", if_unopposed="yes_no")])
+    await treasurer.open()
+    await treasurer.count(7)
+    await committee.add_vote(meeting, contests=[contest("Treasurer after all", "Ada", "Bo", id="again")])
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await press(page, "Come back to it later")
+        await says(page, "“Treasurer” is still open", "Settle or annul the earlier one")
+        await press(page, "Go to the earlier vote")
+        await says(page, "The meeting has no quorum, so a vote that you open now decides nothing.")
+        await press(page, "Repeat the vote next")
+        await says(page, "Open the vote for 3 members")
+
+
+async def test_the_summary_leads_to_the_letters_until_they_are_printed(town, console) -> None:
+    seed = secrets.token_bytes(32)
+    chair = await town.organiser.call_meeting("Allotment holders")
+    await town.organiser.amend(chair.meeting, {"way": "code", "organiser_key": codes.organiser_key(seed).public.hex()})
+    members = Coded(town, chair.meeting, seed)
+    await members.ask("POST", "/roll", {"voters": [members.line(members.voters[0])]})
+    await chair.add_item("Welcome")
+    meeting = b64(chair.meeting)
+    async with console.at(f"{meeting}/summary") as sue:
+        await press(sue.page, "Print the letters")
+        await sue.page.wait_for_url("**/letters")
+        await town.organiser_account.api.ask("PUT", f"/api/meetings/{meeting}/agenda/printed")
+        await sue.show(f"{meeting}/summary")
+        await expect(sue.page.locator(".draft-summary button.main")).to_have_text("Go to the room")

@@ -1,0 +1,52 @@
+// @ts-check
+// What a vote asks and how it is decided, as the chair reads it out.
+
+import { traitsOf } from "../../../lib/counting/traits.mjs";
+import { isNamed } from "../../../lib/scheme/name.mjs";
+import { asWritten } from "../../../ui/components.mjs";
+import { t } from "../../../ui/i18n.mjs";
+import { fullText } from "../../../ui/motion.mjs";
+import { html, nothing } from "../../../ui/page.mjs";
+import { answersTo, quorumSentence, seatSentences, winningSentences } from "../../../ui/rules.mjs";
+import { unopposedView } from "../../../ui/unopposed.mjs";
+import { tieSentence } from "../../contests/ties.mjs";
+import { onlyFor } from "../../questions/groups.mjs";
+import { seatsAndMethod } from "../votes.mjs";
+
+/**
+ * @import { Vote } from "../business.mjs"
+ * @typedef {import("#api").Schemas["Question"]} Question
+ */
+
+/** @param {Question} question */
+function tieRule(question) {
+  if (!traitsOf(question.method).isMotion) return tieSentence(question);
+  return t(question.rules?.ties === "decide" ? "desk.tie.casting" : "desk.tie.fails");
+}
+
+/** @param {Vote} vote @param {Question} question */
+function factsView(vote, question) {
+  const needs = [
+    seatsAndMethod(question),
+    ...winningSentences(question, true, true),
+    quorumSentence(question.rules ?? {}),
+    ...seatSentences(question, true),
+  ];
+  return html`<dl class="now-facts">
+    <div><dt>${t("desk.facts.rule")}</dt><dd>${needs.filter(Boolean).join(" ")}</dd></div>
+    <div><dt>${t("desk.facts.tie")}</dt><dd>${tieRule(question)}</dd></div>
+    <div><dt>${t("desk.facts.phones")}</dt><dd>${t(isNamed(vote) ? "vote.named" : "desk.facts.secret")}</dd></div>
+  </dl>`;
+}
+
+/** @param {Vote} vote @param {{hasFacts: boolean}} options */
+export function ballotView(vote, { hasFacts }) {
+  /** @param {Question} question */
+  const questionView = (question) => html`${onlyFor({ groups: question.groups })}
+    ${vote.title.startsWith(question.text) ? nothing : html`<p class="now-question">${asWritten(question.text)}</p>`}
+    ${fullText(question.full_text)}
+    <p class="now-answers">${asWritten(answersTo(question).join(" · "))}</p>
+    ${hasFacts ? factsView(vote, question) : nothing}`;
+  return html`${vote.description ? html`<p class="lines">${asWritten(vote.description)}</p>` : nothing}
+    ${vote.questions.map(questionView)} ${unopposedView({ unopposed: vote.unopposed, vacancies: vote.vacancies })}`;
+}

@@ -1,0 +1,168 @@
+// @ts-check
+// The item in focus on the chair's desk. Its state chooses the card.
+
+import { api } from "../../../ui/api.mjs";
+import { notice } from "../../../ui/components.mjs";
+import { linkButton } from "../../../ui/controls.mjs";
+import { moment, t } from "../../../ui/i18n.mjs";
+import { fullText } from "../../../ui/motion.mjs";
+import { html, nothing } from "../../../ui/page.mjs";
+import { unopposedView } from "../../../ui/unopposed.mjs";
+import { keyed } from "../../keyed.mjs";
+import { isAllUnopposed } from "../../next.mjs";
+import { Rulings } from "../../result/rulings.mjs";
+import { Annulling } from "../annulling.mjs";
+import { awaitsHands } from "../business.mjs";
+import { Hands } from "../hands.mjs";
+import { numberOfItem } from "../item-state.mjs";
+import { hasCandidates, held, waiting } from "../votes.mjs";
+import { cardView } from "./card.mjs";
+import { endingCard } from "./ending.mjs";
+import { HeldVote } from "./held-vote.mjs";
+import { OpenVote } from "./open-vote.mjs";
+import { WaitingVote } from "./waiting-vote.mjs";
+import { obstaclesIn } from "./warnings.mjs";
+
+/**
+ * @import { Vote } from "../business.mjs"
+ * @import { Item } from "../items.mjs"
+ * @import { Card } from "./card.mjs"
+ * @typedef {Omit<Card, "title" | "labels">} Content
+ */
+
+export class Focus {
+  /**
+   * @param {import("./steps.mjs").Steps} steps @param {import("../members.mjs").Members} members
+   * @param {{amend: (vote: Vote) => unknown, elect: () => unknown}} editing These open the editor.
+   */
+  constructor(steps, members, editing) {
+    const { business, controls, desk } = steps;
+    this.steps = steps;
+    this.desk = desk;
+    this.members = members;
+    this.editing = editing;
+    this.hands = new Hands(controls);
+    this.annulling = new Annulling(controls, (repeat) => business.choose(repeat));
+    this.rulings = new Rulings(desk, () => business.loadResults(true).then(controls.refresh));
+    this.waiting = new WaitingVote(this);
+    this.open = new OpenVote(this);
+    this.held = new HeldVote(this);
+  }
+
+  /** Throws Refused, NoAnswer. */
+  async load() {
+    const { business } = this.steps;
+    const { lastVote, runningVote } = business;
+    const vote = business.vote(business.focus);
+    const withHands = runningVote ?? held(business.meeting).findLast(awaitsHands) ?? lastVote;
+    const isToOpen = vote && !runningVote && this.#isWaiting(vote);
+    await Promise.all([this.hands.load(withHands), this.open.load(lastVote), isToOpen && this.waiting.load(vote)]);
+  }
+
+  /** @param {Vote} vote */
+  #isWaiting(vote) {
+    return waiting(this.steps.business.meeting).includes(vote);
+  }
+
+  view() {
+    const { business } = this.steps;
+    const item = business.item(business.focus);
+    if (!item) return keyed(business.focus, cardView(endingCard(this.steps)));
+    if (business.meeting.adjourned_at) return cardView(this.#recess(business.meeting.adjourned_at));
+    return keyed(item.id, cardView({ title: item.title, labels: this.#labels(item), ...this.#content(item) }));
+  }
+
+  /** @param {Item} item */
+  #labels({ id, amends, repeats }) {
+    const { business } = this.steps;
+    const vote = business.vote(id);
+    const motion = business.item(amends);
+    const kind = vote
+      ? t(hasCandidates(vote) || isAllUnopposed(vote) ? "desk.election" : "desk.motion")
+      : t("agenda.item.plain");
+    return [
+      numberOfItem(business, id),
+      motion ? t("meeting.amends", { title: motion.title }) : kind,
+      repeats ? t("meeting.repeat") : "",
+    ];
+  }
+
+  /** @param {Item} item @returns {Content} */
+  #content(item) {
+    const vote = this.steps.business.vote(item.id);
+    if (!vote) return this.#discussion(item);
+    if (vote.status === "open") return this.open.card(vote);
+    if (this.#isWaiting(vote)) return this.waiting.card(vote);
+    return isAllUnopposed(vote) && vote.status !== "cancelled" ? this.#unopposed(vote) : this.held.card(vote);
+  }
+
+  /** @param {Vote} vote */
+  amendLink(vote) {
+    const label = t(hasCandidates(vote) || isAllUnopposed(vote) ? "chair.amend.candidates" : "chair.amend");
+    return this.desk.isObserver ? nothing : linkButton(label, () => this.editing.amend(vote));
+  }
+
+  /** @param {Item} item @returns {Content} */
+  #discussion({ id, text }) {
+    const { steps } = this;
+    const { business, controls } = steps;
+    const isShown = business.meeting.agenda?.debated === id;
+    const body = fullText(text);
+    if (isShown || business.runningVote || !business.entriesOf(id).length) {
+      const tag = isShown ? { text: t("agenda.shown") } : undefined;
+      return { tag, body, tools: steps.showing(id), buttons: steps.onward(id) };
+    }
+    return {
+      body,
+      buttons: [controls.button(t("agenda.show"), () => steps.show(id), "main"), steps.onward(id, "plain")],
+    };
+  }
+
+  /** @param {Vote} vote @returns {Content} */
+  #unopposed(vote) {
+    const { steps, rulings } = this;
+    const { business, controls } = steps;
+    const results = business.results.get(vote.id);
+    const body = html`${fullText(vote.description)} ${unopposedView(results ?? vote)}`;
+    const ruling = results ? rulings.link(results, vote) : nothing;
+    const status = results ? rulings.status(results) : nothing;
+    const isDue = business.entriesOf(vote.id).length > 0;
+    if (vote.declared_at) {
+      const tag = { text: t("desk.tag.declared"), kind: /** @type {const} */ ("good") };
+      return { tag, body, warnings: status, tools: ruling, buttons: steps.onward(vote.id) };
+    }
+    const declare = async () => {
+      business.choose(vote.id);
+      await api.post(`/api/elections/${vote.id}/declare`, { version: vote.version });
+    };
+    const lacksQuorum = isDue && business.meeting.presence.has_quorum === false;
+    const obstacles = obstaclesIn(business.entriesOf(vote.id)).map((obstacle) =>
+      this.waiting.obstacles.notice(obstacle, vote),
+    );
+    const mayDeclare = isDue && !business.runningVote;
+    return {
+      tag: { text: t(isDue ? "desk.tag.undeclared" : "agenda.no_vote") },
+      body,
+      warnings: [
+        status,
+        obstacles,
+        steps.runningNotice(),
+        lacksQuorum ? notice({ kind: "warn", text: t("desk.declare.inquorate") }) : nothing,
+      ],
+      tools: [this.amendLink(vote), ruling],
+      buttons: mayDeclare
+        ? [controls.button(t("desk.declare"), declare, "main"), steps.later(vote.id)]
+        : steps.onward(vote.id),
+    };
+  }
+
+  /** @param {string} since @returns {Card} */
+  #recess(since) {
+    return {
+      labels: [],
+      title: t("meeting.adjourned"),
+      body: html`<p>${t("chair.adjourned", { time: moment(since) })}</p>`,
+      buttons: this.steps.resume(),
+    };
+  }
+}

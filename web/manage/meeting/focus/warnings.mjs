@@ -1,0 +1,41 @@
+// @ts-check
+// Words the warnings that the nodes attach to open business.
+
+import { notice } from "../../../ui/components.mjs";
+import { linkButton } from "../../../ui/controls.mjs";
+import { t } from "../../../ui/i18n.mjs";
+import { html, nothing } from "../../../ui/page.mjs";
+
+/**
+ * @import { Entry } from "../business.mjs"
+ * @import { Steps } from "./steps.mjs"
+ */
+
+/** @param {Entry[]} entries @param {string} code */
+const warningsOf = (entries, code) =>
+  entries.flatMap(({ warnings = [] }) => warnings).filter((warning) => warning.code === code);
+
+/** @param {Entry[]} entries */
+export const obstaclesIn = (entries) => warningsOf(entries, "obstacle").flatMap(({ obstacle }) => obstacle ?? []);
+
+/** @param {Entry[]} entries */
+export const lotNotice = (entries) =>
+  warningsOf(entries, "lot").length ? notice({ kind: "warn", text: t("desk.lot") }) : nothing;
+
+/** @param {Steps} steps @param {Entry[]} entries */
+export function quorumNotice({ desk }, entries) {
+  const text = t(desk.election.needs_quorum ? "chair.inquorate.binding" : "chair.inquorate");
+  return warningsOf(entries, "no_quorum").length ? notice({ kind: "warn", text }) : nothing;
+}
+
+/** Names each earlier vote whose office is still open, and leads to it. @param {Steps} steps @param {Entry[]} entries */
+export function openOfficeNotices(steps, entries) {
+  const ids = new Set(warningsOf(entries, "office_open").map(({ vote }) => vote));
+  return [...ids].map((id) => {
+    const earlier = steps.business.item(id);
+    if (!earlier) return nothing;
+    const link = linkButton(t("desk.office_open.go"), () => steps.goTo(earlier.id));
+    const title = t("desk.office_open", { title: earlier.title });
+    return notice({ kind: "warn", title, text: html`${t("desk.office_open.text")} ${link}` });
+  });
+}
