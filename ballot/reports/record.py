@@ -15,6 +15,7 @@ from ..voting import tables as t
 from ..voting.counting.at_opening import OtherVerdict
 from ..voting.counting.outcome import QuestionOutcome, outcomes_of
 from ..voting.counting.result_types import CountDocument
+from ..voting.counting.seat_rules import candidates_of
 from ..voting.definitions.definition import decode_definition
 from ..voting.definitions.moment import to_time
 from ..voting.definitions.question import Question
@@ -169,12 +170,21 @@ def rulings_on(decisions: Sequence[Decision], rulings: Iterable[RulingView]) -> 
 
 
 def vacant_seats_of(draft: bytes | None, definition: bytes | None, number: int) -> int:
-    """The seats that a first round left off the ballot of this question. The log links them to it only by its text."""
+    """Returns the seats that a first round left off the ballot of this question.
+
+    The log links them to it only by its text. Questions with the same text get the vacancies in their order, if they
+    have a seat for each candidate. Where that does not come out even, the vacancies are stated only on their own.
+    """
     vacancies = [vacancy for vacancy in vacancies_in(draft) if vacancy.unopposed is msgspec.UNSET]
     if not (vacancies and definition):
         return 0
-    text = decode_definition(definition).questions[number].text
-    return sum(vacancy.seats for vacancy in vacancies if vacancy.position == text)
+    questions = decode_definition(definition).questions
+    text = questions[number].text
+    seats = [vacancy.seats for vacancy in vacancies if vacancy.position == text]
+    numbers = [other for other, question in enumerate(questions) if question.text == text]
+    if len(numbers) > 1:
+        numbers = [other for other in numbers if len(candidates_of(questions[other])) <= questions[other].seats]
+    return seats[numbers.index(number)] if number in numbers and len(numbers) == len(seats) else 0
 
 
 def record_of_count(questions: Sequence[Question], tally: CountDocument) -> ResultRecord:

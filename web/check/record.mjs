@@ -2,6 +2,7 @@
 // Builds the record of a result from what the audit counted in this browser.
 
 import { outcomeOf } from "../lib/counting/outcome.mjs";
+import { candidatesOf } from "../lib/counting/seat-rules.mjs";
 import { fillsVacancy, lastRecounts } from "../lib/statements/decision.mjs";
 import { hasShares, signedCount, winnersOf } from "../lib/statements/record.mjs";
 
@@ -46,15 +47,21 @@ const carriedRounds = ({ decision }) =>
   (decision ?? []).flatMap(({ verdict, rounds = [] }) => (verdict === "carried" ? rounds : []));
 
 /**
- * The seats that were left off the ballot of this contest. The log links them to it only by its text.
+ * The seats that were left off the ballot of this contest. See `vacant_seats_of` in `reports/record.py`.
  * @param {Decision} decision @param {Map<string, Checked>} byId
  */
 function vacantSeatsOf({ rounds: [first] = [] }, byId) {
   const firstRound = byId.get(first.election);
-  const text = firstRound?.questions[first.question].text;
-  return (firstRound?.unopposed ?? [])
-    .filter(({ position, decision }) => position === text && !decision.order?.length)
-    .reduce((seats, { decision }) => seats + (decision.open_seats ?? 0), 0);
+  if (!firstRound) return 0;
+  const { questions, unopposed = [] } = firstRound;
+  const question = questions[first.question];
+  const vacancies = unopposed.filter(({ position, decision }) => position === question.text && !decision.order?.length);
+  const alike = questions.filter(({ text }) => text === question.text);
+  const short = alike.filter(
+    ({ rules = {}, ...other }) =>
+      alike.length === 1 || candidatesOf({ ...other, rules }).size <= Number(rules.seats ?? 1),
+  );
+  return (short.length === vacancies.length && vacancies[short.indexOf(question)]?.decision.open_seats) || 0;
 }
 
 /** Those of all rounds, in the order in which they were made. @param {Checked} election @param {Map<string, Checked>} byId */
