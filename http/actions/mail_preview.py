@@ -39,7 +39,7 @@ from ..signin.accounts import Accounts
 from ..signin.permissions import own_election
 from .amending import encoded
 from .mailing import is_mailed_result_outdated
-from .originals import read_original
+from .originals import read_for_repeat
 from .reissuing import corrected_draft
 from .texts import tidy_text
 from .times import given_time
@@ -161,7 +161,7 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
         corrected = (await corrections.of(connection, [election]))[election]
         ends_proxies = await allowed_proxies(connection, election if body.reissue else row.replaces)
     if body.reissue:
-        draft, corrected = await corrected_draft(services, await read_original(services, row), body.reissue), []
+        draft, corrected = await corrected_draft(services, await read_for_repeat(services, row), body.reissue), []
         await encoded(draft, unfinished=True)
     kind: Kind = body.kind
     if kind == "result" and await is_mailed_result_outdated(services, user, election):
@@ -175,7 +175,7 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
     status = OPEN if body.start or (status == DRAFT and not draft.opens_us) else status
     occasion = Occasion(services.settings.site, b64(election), draft, is_open=status == OPEN)
     if not body.reissue:
-        occasion = await services.ask(with_result, row, occasion)
+        occasion = await services.ask(with_result, services.private, row, occasion)
     occasion = with_corrections(occasion, [*corrected, *_planned_corrections(election, draft, body)])
     occasion = occasion._replace(why=tidy_text(body.reason, "the reason"), ends_proxies=ends_proxies)
     if kind in CALL_KINDS:

@@ -2,20 +2,19 @@
 
 import dataclasses
 import secrets
-from functools import partial
 
-from falcon.asgi import Request
 from msgspec import UNSET
 from msgspec.structs import replace
 
 from ...projections.elections import corrections, queries
 from ...projections.meetings import agenda
 from ...projections.results import decisions
+from ...projections.results.repeats import has_own_departures
 from ...projections.results.results import load_result
 from ...projections.roll import replacements
 from ...voting import commands as c
 from ...voting.contests.across_votes import with_renamings_noted
-from ...voting.contests.copies import new_draft
+from ...voting.contests.copies import Original, new_draft
 from ...voting.contests.lone_candidates import with_yes_no_if_alone
 from ...voting.definitions.calling import VoteBody
 from ...voting.definitions.definition import decode_definition
@@ -23,15 +22,14 @@ from ...voting.definitions.draft import DraftChange, ElectionDraft
 from ...voting.election.annulment import repeat_of
 from ...voting.life_cycle import DRAFT, OPEN, Status
 from ...voting.seating.decision_types import DEPARTURES
-from ...voting.vote_links import linked_id
+from ...voting.vote_links import links_among
 from ..plumbing.problems import Refused
-from ..services import Services, derive_id
-from ..signin.permissions import own_election
+from ..services import Services
+from ..signin.permissions import known_election, own_election
 from .agenda import put_next
 from .amending import encoded
 from .meeting_sync import follow, in_meeting
-from .meetings import add_to_agenda
-from .originals import in_readable_form, read_original
+from .originals import in_readable_form, read_for_repeat, require_not_settled
 from .reissuing import corrected_draft
 from .texts import tidy_text
 
@@ -68,65 +66,102 @@ async def annul_and_repeat(
     reinstate: bool | None = None,
     yes_no_if_alone: bool = False,
 ) -> bytes:
-    """Returns the id of the repeat, which is the next vote. Sent again, it goes on where it stopped."""
-    vote, meeting = await _own_vote(services, user, election)
+    """Returns the id of the repeat, which is the next vote. Sent again, it goes on where it stopped.
+
+    A further round that is no longer due gets no repeat, and its own id is returned.
+    """
+    vote, meeting_id = await _own_vote(services, user, election)
     if vote.eid is None:
         raise Refused("NotClosed", "this vote was not held: amend it or drop it")
-    reason, listed = _reason(reason), await services.ask(own_election, meeting, user)
-    definition = decode_definition(vote.definition or b"")
-    withdrawn = await services.ask(corrections.withdrawn, election)
-    is_round_with_withdrawals = bool(definition.first_round) and any(withdrawn.values())
+    reason = _reason(reason)
+    meeting = await services.ask(own_election, meeting_id, user)
+    is_round = bool(decode_definition(vote.definition or b"").first_round)
+    has_withdrawals = is_round and any((await services.ask(corrections.withdrawn, election)).values())
+    has_departures = is_round and await services.ask(has_own_departures, election)
     if reinstate is None:
-        reinstate = is_round_with_withdrawals and await services.ask(decisions.is_settled_by_withdrawals, election)
-    words = await _words_of_repeat(services, vote, wording, reinstate=reinstate)
-    if yes_no_if_alone:
-        words = with_yes_no_if_alone(words)
-    draft = in_meeting(await services.ask(services.draft, listed), words)
-    await encoded(draft)
+        may_reinstate = has_withdrawals and not has_departures
+        reinstate = may_reinstate and await services.ask(decisions.is_settled_by_withdrawals, election)
+    is_sent_again = await services.ask(corrections.annulment, election) is not None
+    repeat, drafted = await _latest_repeat(services, meeting_id, election, keeps_first=is_sent_again)
+    draft = None
+    original = await _read_vote(services, vote, reinstate=reinstate)
+    if not (drafted or original.is_settled):
+        words = await _words_of_repeat(services, original, wording, yes_no_if_alone=yes_no_if_alone)
+        draft = in_meeting(await services.ask(services.draft, meeting), words)
+        await encoded(draft)
     if vote.status is OPEN:
-        if words.way is not UNSET and order:
+        if original.held.way is not UNSET and order:
             raise Refused("NotClosed", "with voting codes an open vote is cancelled first, by an order of its own")
         await services.record(c.CancelElection(election, user))
-    await services.record(c.AnnulVote(election, user, meeting, reason, order, reinstate and is_round_with_withdrawals))
-    repeat = repeat_of(election)
-
-    async def record(readable: ElectionDraft) -> None:
-        await services.record(c.DraftElection(repeat, listed.organiser, await encoded(readable)))
-
-    await in_readable_form(draft, record)
-    await _copy_to_agenda(services, user, listed, election, repeat)
-    await _drop_further_rounds(services, user, meeting)
-    return repeat
+    undoes_leaving = reinstate and (has_withdrawals or has_departures)
+    await services.record(c.AnnulVote(election, user, meeting_id, reason, order, undoes_leaving))
+    if draft:
+        await _record_draft(services, meeting, repeat, draft)
+    if draft or (drafted and drafted.status is DRAFT):
+        await _copy_to_agenda(services, user, meeting, election, repeat)
+    await _drop_further_rounds(services, user, meeting_id)
+    return repeat if draft or drafted else election
 
 
-async def repeat_cancelled(
-    services: Services, req: Request, user: bytes, election: bytes, *, yes_no_if_alone: bool = False
-) -> bytes:
+async def repeat_cancelled(services: Services, user: bytes, election: bytes, *, yes_no_if_alone: bool = False) -> bytes:
     """Returns the id of the repeat, which is the next vote. Raises Refused, DefinitionError."""
-    vote, meeting = await _own_vote(services, user, election)
+    vote, meeting_id = await _own_vote(services, user, election)
     if vote.status is not Status.CANCELLED:
         raise Refused("BadAgenda", "this vote was not cancelled: annul it to repeat it")
-    repeat = linked_id(derive_id(req, user), "repeats", election)
-    words = await _words_of_repeat(services, vote, None)
-    if yes_no_if_alone:
-        words = with_yes_no_if_alone(words)
-    await in_readable_form(words, partial(add_to_agenda, services, req, user, meeting, vote=repeat))
-    await copy_exclusions(services, user, meeting, election, repeat)
-    await put_next(services, user, meeting, [repeat], None)
+    meeting = await services.ask(own_election, meeting_id, user)
+    if meeting.status is not DRAFT:
+        raise Refused("MeetingEnded", "the meeting has ended")
+    repeat, drafted = await _latest_repeat(services, meeting_id, election)
+    if drafted is None:
+        original = await _read_vote(services, vote, reinstate=False)
+        require_not_settled(original)
+        words = await _words_of_repeat(services, original, None, yes_no_if_alone=yes_no_if_alone)
+        await _record_draft(services, meeting, repeat, in_meeting(await services.ask(services.draft, meeting), words))
+    elif drafted.status is not DRAFT:
+        raise Refused("BadAgenda", "this vote was repeated already", cause="repeated_already")
+    await _copy_to_agenda(services, user, meeting, election, repeat)
     return repeat
+
+
+async def _latest_repeat(
+    services: Services, meeting: bytes, vote: bytes, *, keeps_first: bool = False
+) -> tuple[bytes, queries.ElectionRow | None]:
+    """Returns the id of this vote's repeat, and its row if it is on the agenda.
+
+    Without `keeps_first`, a repeat that was cancelled or annulled gives way to its own repeat.
+    The id follows from the vote's, and the leader drafts an id only once. So no vote gets two repeats at a time.
+    """
+    rows = {row.election: row for row in await services.ask(queries.votes_of, meeting)}
+    repeats = {earlier: repeat for repeat, earlier in links_among(rows, "repeats").items()}
+    while repeat := repeats.get(vote):
+        is_cancelled = rows[repeat].status is Status.CANCELLED
+        if keeps_first or not (is_cancelled or await services.ask(corrections.annulment, repeat) is not None):
+            return repeat, rows[repeat]
+        vote = repeat
+    return repeat_of(vote), None
+
+
+async def _record_draft(services: Services, meeting: queries.ElectionRow, repeat: bytes, draft: ElectionDraft) -> None:
+    async def record(readable: ElectionDraft) -> None:
+        await services.record(c.DraftElection(repeat, meeting.organiser, await encoded(readable)))
+
+    await in_readable_form(draft, record)
+
+
+async def _read_vote(services: Services, vote: queries.ElectionRow, *, reinstate: bool) -> Original:
+    """Reads a vote with the candidates who withdrew or left by a ruling, unless they are reinstated."""
+    original = await read_for_repeat(services, vote, reinstate=reinstate)
+    if reinstate:
+        return original
+    result, _ = await services.ask(load_result, vote, original.held)
+    departures = (ruling for ruling in result.rulings if ruling.kind in DEPARTURES and not ruling.taken_back)
+    return dataclasses.replace(original, departed=[(ruling.question, ruling.candidates[0]) for ruling in departures])
 
 
 async def _words_of_repeat(
-    services: Services, vote: queries.ElectionRow, wording: VoteBody | None, *, reinstate: bool = False
+    services: Services, original: Original, wording: VoteBody | None, *, yes_no_if_alone: bool
 ) -> ElectionDraft:
-    """Candidates who withdrew or left by a ruling are left out, also of a new wording, unless they are reinstated."""
-    original = await read_original(services, vote)
-    if reinstate:
-        original = dataclasses.replace(original, withdrawn={})
-    else:
-        result, _ = await services.ask(load_result, vote, original.held)
-        departures = (own for own in result.rulings if own.kind in DEPARTURES and not own.taken_back)
-        original = dataclasses.replace(original, departed=[(own.question, own.candidates[0]) for own in departures])
+    """Drafts the repeat, without what it takes from its meeting."""
     held = replace(original.held, closes_us=0)
     change = DraftChange()
     if wording:
@@ -141,9 +176,10 @@ async def _words_of_repeat(
     words = await corrected_draft(services, dataclasses.replace(original, held=held), change)
     if not (words.questions or words.unopposed):
         raise Refused("BadDefinition", "no candidate is left: let them stand again, or add a new vote instead")
-    if not wording:
-        return words
-    return with_renamings_noted(original.sources, vote.election, new_draft(original, "correction"), words, change)
+    if wording:
+        before = new_draft(original, "correction")
+        words = with_renamings_noted(original.sources, original.election, before, words, change)
+    return with_yes_no_if_alone(words) if yes_no_if_alone else words
 
 
 async def _drop_further_rounds(services: Services, user: bytes, meeting: bytes) -> None:
@@ -160,7 +196,8 @@ async def _copy_to_agenda(
 ) -> None:
     """Each step has a key that follows from the repeat, so none is taken twice."""
     meeting = listed.election
-    await services.record(c.AddVote(repeat + b"agenda", meeting, user, repeat))
+    if (await services.ask(known_election, repeat)).meeting is None:
+        await services.record(c.AddVote(repeat + b"agenda", meeting, user, repeat))
     await follow(services, listed, await services.ask(own_election, repeat, listed.organiser))
     await copy_exclusions(services, user, meeting, annulled, repeat)
     await put_next(services, user, meeting, [repeat], None)

@@ -1,6 +1,8 @@
 """Reads the election from which a new draft is made."""
 
+import dataclasses
 from collections.abc import Awaitable, Callable
+from functools import partial
 from typing import Annotated, TypeVar
 
 from msgspec import Meta
@@ -13,9 +15,11 @@ from ...projections.elections.contacts import current_contact
 from ...projections.elections.queries import ElectionRow
 from ...projections.elections.statements import late_statements, with_statements
 from ...projections.results import decisions
-from ...projections.results.ballot_sources import read_sources
+from ...projections.results.ballot_sources import read_sealed_caps, read_sources
+from ...projections.results.repeats import bases_of_repeat
 from ...voting.contests.copies import Original
 from ...voting.contests.omitted_rules import with_omitted_rules
+from ...voting.contests.repeated_rounds import EarlierQuestion
 from ...voting.definitions.draft import ElectionDraft, without_contests
 from ...voting.vote_links import links_among
 from ..plumbing.problems import Refused
@@ -41,6 +45,25 @@ async def read_original(services: Services, row: ElectionRow) -> Original:
         withdrawn=await services.ask(corrections.withdrawn, row.election),
         first=None if first is row else await read_original(services, first),
     )
+
+
+async def read_for_repeat(services: Services, row: ElectionRow, *, reinstate: bool = False) -> Original:
+    """Reads an election that is corrected or repeated. With `reinstate`, nobody has withdrawn from it."""
+    original = await read_original(services, row)
+    if reinstate:
+        original = dataclasses.replace(original, withdrawn={})
+    if not (original.held.first_round and original.held.continues):
+        return original
+    earlier = await services.ask(known_election, bytes.fromhex(original.held.first_round))
+    bases = await services.ask(partial(bases_of_repeat, reinstate=reinstate), row, earlier.election)
+    caps = await services.ask(read_sealed_caps, services.private, [basis.standing for basis in bases])
+    questions = (await source_draft(services, earlier)).questions
+    return dataclasses.replace(original, earlier=list(map(EarlierQuestion, questions, bases, caps)))
+
+
+def require_not_settled(original: Original) -> None:
+    if original.is_settled:
+        raise Refused("NoSecondRound", "the decision no longer calls for this round", cause="round_not_due")
 
 
 async def source_draft(services: Services, row: ElectionRow) -> ElectionDraft:

@@ -40,7 +40,7 @@ from .attachments import removal_of_all
 from .copying import draft_copy
 from .mailing import allow_news, notify_voters
 from .opening import open_election
-from .originals import YesNoIfAlone, in_readable_form, read_original, with_inherited_rules
+from .originals import YesNoIfAlone, in_readable_form, read_for_repeat, require_not_settled, with_inherited_rules
 from .texts import tidy_text
 
 
@@ -77,7 +77,7 @@ async def correction_draft(services: Services, user: bytes, election: bytes) -> 
     roll_version = await services.ask(rolls.version, election)
     row = await services.ask(own_election, election, user)
     _require_replaceable(row)
-    original = await read_original(services, row)
+    original = await read_for_repeat(services, row)
     draft = await asyncio.to_thread(new_draft, original, "correction")
     call = await services.ask(nominations.call, election)
     return CorrectionDraft(
@@ -116,7 +116,7 @@ async def reissue_election(
     if row.replaced_by != replacement:
         _require_replaceable(row)
         roll_version = await services.ask(rolls.version, election)
-        original = await read_original(services, row)
+        original = await read_for_repeat(services, row)
         if body.basis not in ("", _basis(original, roll_version)):
             raise Refused("OriginalChanged", "its voters or candidates have changed: read the correction again")
         await _require_round_still_due(services, original)
@@ -162,6 +162,7 @@ async def _require_round_still_due(services: Services, original: Original) -> No
     if is_round_with_withdrawals and await services.ask(decisions.is_settled_by_withdrawals, original.election):
         detail = "after the withdrawal this round could not be held again: let it finish, or take the withdrawal back"
         raise Refused("CannotReissue", detail, cause="round_settled")
+    require_not_settled(original)
 
 
 async def _require_worth_sending(services: Services, election: bytes, draft: ElectionDraft) -> None:

@@ -17,7 +17,7 @@ from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import own_election
 from .amending import encoded
-from .originals import read_original
+from .originals import read_for_repeat
 
 
 class ReviewBody(Input, frozen=True):
@@ -52,7 +52,7 @@ async def review_draft(services: Services, user: bytes, election: bytes, body: R
     change = DraftChange(contests=body.contests, one_office=body.one_office)
     if row.eid:
         nominations = NO_NOMINATIONS
-        draft = await asyncio.to_thread(new_draft, await read_original(services, row), "correction", change)
+        draft = await asyncio.to_thread(new_draft, await read_for_repeat(services, row), "correction", change)
     else:
         nominations = sources.nominations(election)
         draft = await asyncio.to_thread(amended, sources.derived(election), change, nominations)

@@ -32,10 +32,10 @@ from ...voting.definitions.draft import (
 )
 from ...voting.definitions.entering import as_defined
 from ...voting.definitions.one_office import among
-from ...voting.definitions.question import About, Question
+from ...voting.definitions.question import Question
 from ...voting.further_rounds.next_round import seats_at_stake
 from ...voting.further_rounds.rounds import Chain
-from ...voting.further_rounds.second_round import next_question, second_title, with_field
+from ...voting.further_rounds.second_round import next_question, round_title, with_field, with_late_statements
 from ...voting.further_rounds.standing import ContestStanding
 from ...voting.leading_rounds import Family
 from ...voting.life_cycle import DRAFT, TALLIED
@@ -200,11 +200,11 @@ async def _announced(
         row = await services.ask(known_election, unb64(elections.pop()))
         free = {link.question: question for link, question in latest.items()}
     first = await source_draft(services, row)
-    questions = [_with_statements(question, first.questions[number]) for number, question in free.items()]
+    questions = [with_late_statements(question, first.questions[number]) for number, question in free.items()]
     nominees = [first.nominees[number] for number in free] if first.nominees else []
     return replace(
         without_contests(first),
-        title=second_title(first.title, first.language, ordinal),
+        title=round_title(first.title, first.language, ordinal, first.questions, questions),
         questions=questions,
         first_round=row.election.hex(),
         continues=list(free),
@@ -251,9 +251,3 @@ def _check_nomination(nomination: Nomination, standings: Sequence[ContestStandin
         raise Refused("BadDefinition", f"the question of {nomination.name!r} has no limit {min(unknown)!r}")
     if unknown := nomination.details.keys() - {detail.key for detail in caps[nomination.question].details}:
         raise Refused("BadDefinition", f"the question of {nomination.name!r} has no detail {min(unknown)!r}")
-
-
-def _with_statements(question: Question, earlier: Question) -> Question:
-    """`earlier` also has the statements that came after its opening."""
-    about = {name: text for own in (question, earlier) for name, text in zip(own.options, own.about, strict=False)}
-    return replace(question, about=[about.get(name, About()) for name in question.options] if about else [])

@@ -73,7 +73,8 @@ class Copies(Routes):
         f"POST {ELECTION}/reissue",
         "organiser",
         "RoleMissing CannotReissue InAMeeting TooLate RollChanged BadDefinition IdempotencyKeyReused NotADraft NoNames "
-        "RollEmpty KeysNotReady NodeKeysMissing AlreadyOpened TrusteeMissing CodesMissing OriginalChanged",
+        "RollEmpty KeysNotReady NodeKeysMissing AlreadyOpened TrusteeMissing CodesMissing OriginalChanged "
+        "NoSecondRound",
         status=201,
         appends=True,
         limited=True,

@@ -12,14 +12,18 @@ from psycopg import AsyncConnection
 
 from ...voting import commands as c
 from ...voting.contests.checks import draft_in
+from ...voting.contests.offices import counted_votes
+from ...voting.contests.sources import on_ballot
+from ...voting.definitions.draft import decode_draft
 from ...voting.election.book import Violation, definition_of
 from ...voting.election.erasing_voters import EraseVoters
-from ...voting.leading_rounds import DraftLinks, Family, PlannedRound
+from ...voting.leading_rounds import DraftLinks, EarlierOffices, Family, PlannedRound
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..elections import queries
 from ..elections.related import related_to
 from ..elections.rounds import bare_election, family_of, later_rounds
+from ..results.ballot_sources import read_sources
 from ..results.decisions import (
     DERIVED,
     REHEARSED,
@@ -30,6 +34,7 @@ from ..results.decisions import (
     unopposed_of,
     with_running_ballots,
 )
+from ..results.repeats import departures_to_keep
 
 log = logging.getLogger("ballot.projections")
 
@@ -62,9 +67,12 @@ class LeaderRounds:
                 return await self._with_decision(connection, command.election)
             case c.OpenElection() | c.OpenMeetingVote():
                 named = _first_round(command.definition)
-                return await self._with_rehearsal(connection, named, command) if named else Family()
+                family = await self._with_rehearsal(connection, named, command) if named else Family()
+                return replace(family, earlier_offices=await self._earlier_offices(connection, command))
             case c.AnnulVote():
-                return Family(await family_of(connection, command.election))
+                family = Family(await family_of(connection, command.election))
+                departures = () if command.reinstate else await departures_to_keep(connection, family, command.election)
+                return replace(family, departures=departures)
             case EraseVoters():
                 return await self._with_related(connection, command.election)
             case c.DraftElection():
@@ -94,6 +102,18 @@ class LeaderRounds:
             self._begin_deriving(named, planned)
             return replace(family, standings=None)
         return replace(family, would_change=would_change)
+
+    async def _earlier_offices(
+        self, connection: Connection, command: c.OpenElection | c.OpenMeetingVote
+    ) -> EarlierOffices | None:
+        if not DraftLinks.of(draft_in(command)).across_meeting:
+            return None
+        row = await queries.election(connection, command.election)
+        if row is None or not any(map(_elected_without_rule, await queries.votes_of(connection, row.meeting or b""))):
+            return None
+        sources = await read_sources(connection, self._private, row)
+        votes = [vote for vote, ballot in counted_votes(sources).items() if not ballot.across_meeting]
+        return EarlierOffices(sources, {vote: await self._with_decision(connection, vote) for vote in votes})
 
     async def _with_related(self, connection: Connection, election: bytes) -> Family:
         related = await related_to(connection, election)
@@ -129,6 +149,13 @@ class LeaderRounds:
         later = [await later_rounds(connection, own.row.election) for own in rounds if own.row.tally_at]
         drafts = [row.election for found in later for row in found.rounds if not row.eid]
         return Family(rounds, drafts=drafts, free_ids=[found.next_id for found in later])
+
+
+def _elected_without_rule(vote: queries.ElectionRow) -> bool:
+    """Tells whether this vote was counted, and had candidates but not the meeting's "one office each"."""
+    if not (vote.tally_at and vote.draft) or DraftLinks.of(vote.draft).across_meeting:
+        return False
+    return bool(on_ballot(decode_draft(vote.draft)))
 
 
 def _first_round(definition: bytes) -> bytes:

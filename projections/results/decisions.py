@@ -76,14 +76,12 @@ async def decided(connection: Connection, election: bytes) -> Family:
 
 async def with_running_ballots(connection: Connection, family: Sequence[OpenedRound]) -> list[OpenedRound]:
     """The further rounds that are under way get their definitions."""
-    return [
-        await _with_documents(connection, own) if own.is_running and own.link.first_round else own for own in family
-    ]
+    return [await with_documents(connection, own) if own.is_running and own.link.first_round else own for own in family]
 
 
 async def as_if_cancelled(connection: Connection, election: bytes) -> Family:
     """The rounds once this further one is cancelled. All rows have their definitions."""
-    family = [await _with_documents(connection, own) for own in await family_of(connection, election)]
+    family = [await with_documents(connection, own) for own in await family_of(connection, election)]
     family = [
         replace(own, row=msgspec.structs.replace(own.row, status=CANCELLED)) if own.row.election == election else own
         for own in family
@@ -101,12 +99,12 @@ async def rehearsed(connection: Connection, family: Sequence[OpenedRound], plann
 
     async def derive() -> bool:
         follows = b64(planned.follows)
-        chains = chained(await _counted_rounds(connection, family))
+        chains = chained(await counted_rounds(connection, family))
         earlier = next(rounds for rounds in chains if any(own.election == follows for own in rounds))
         if not planned.can_follow(next(own.definition for own in earlier if own.election == follows)):
             return False  # A rule refuses it.
         work = partial(changes_earlier_rounds, follows, planned.definition, planned.fixed, _openings(family))
-        return await _computed(connection, earlier, work)
+        return await computed(connection, earlier, work)
 
     subject = b"rehearsal" + planned.follows
     return planned.renames and await REHEARSED.get(connection, subject, rehearsal_version(family, planned), derive)
@@ -130,7 +128,7 @@ async def before_departures(connection: Connection, election: bytes) -> list[Dec
 
     async def derive() -> list[Decision | None]:
         rounds = await _chain_of(connection, await _whole_row(connection, election))
-        return await _computed(connection, rounds, partial(_before_departures, b64(election)))
+        return await computed(connection, rounds, partial(_before_departures, b64(election)))
 
     subject = b"departures" + election  # Each subject keeps only its newest value.
     version = frame_hash("decision", subject, fingerprint(await family_of(connection, election)))
@@ -149,12 +147,12 @@ async def previewed(
         else own
         for own in await _chain_of(connection, row)
     ]
-    return await _computed(connection, rounds, decide_rounds)
+    return await computed(connection, rounds, decide_rounds)
 
 
 async def skipped_by(connection: Connection, row: ElectionRow, ruling: Ruling) -> list[SkippedOfficer]:
     """See `skipped_officers`."""
-    return await _computed(connection, await _chain_of(connection, row), partial(_skipped, b64(row.election), ruling))
+    return await computed(connection, await _chain_of(connection, row), partial(_skipped, b64(row.election), ruling))
 
 
 def _skipped(election: str, ruling: Ruling, rounds: Sequence[CountedRound]) -> list[SkippedOfficer]:
@@ -173,14 +171,14 @@ async def is_settled_by_withdrawals(connection: Connection, election: bytes) -> 
         return held.link.withdrawals_annulled
     follows = b64(held.link.first_round)
     continues = held.fixed.continues
-    held = await _with_documents(connection, held)
+    held = await with_documents(connection, held)
     withdrawals = await _rows(connection, t.Withdrawal, election)
     rounds = [
         held.with_withdrawals(counted, withdrawals) if counted.election == follows else counted
         for counted in await _chain_of(connection, await _whole_row(connection, held.link.first_round))
         if counted.counted_at < held.row.opened_at
     ]
-    return await _computed(connection, rounds, partial(_is_any_settled, follows, continues))
+    return await computed(connection, rounds, partial(_is_any_settled, follows, continues))
 
 
 def _is_any_settled(election: str, questions: Sequence[int], rounds: Sequence[CountedRound]) -> bool:
@@ -202,7 +200,7 @@ async def running_changes(connection: Connection, election: bytes) -> list[list[
             return []
         roll = await compared_roll(connection, own)
         facts = b64(named.election), decode_definition(held.definition), own.fixed, own.row.opened_at, roll
-        return await _computed(connection, await _chain_of(connection, named), partial(changes_before_count, *facts))
+        return await computed(connection, await _chain_of(connection, named), partial(changes_before_count, *facts))
 
     entries = own.row.opened_at, await roll_version(connection, election)
     version = frame_hash("changes", fingerprint(family), own.row.eid, *map(u64, entries))
@@ -224,12 +222,12 @@ async def drafted_changes(connection: Connection, election: bytes, draft: Electi
     definition = msgspec.structs.replace(earlier, questions=draft.questions)
     roll = await compared_roll(connection, OpenedRound(row, t.Round(election, first_round=named.election)))
     work = partial(changes_before_count, b64(named.election), definition, links.rules(), 0, roll)
-    return await _computed(connection, await _chain_of(connection, named), work)
+    return await computed(connection, await _chain_of(connection, named), work)
 
 
 async def inputs_of(connection: Connection, row: ElectionRow) -> Chain:
     """All that a counted election's decision is derived from. Its contests may lack their ballots."""
-    return await _computed(connection, await _chain_of(connection, row), Chain)
+    return await computed(connection, await _chain_of(connection, row), Chain)
 
 
 async def rulings_of(connection: Connection, election: bytes) -> list[t.Ruling]:
@@ -255,8 +253,8 @@ async def _derive(connection: Connection, family: Sequence[OpenedRound]) -> Stan
     in_rounds = [own for own in family if own.row.tally_at and own.has_other_rounds]
     rolls = {b64(own.row.election): await compared_roll(connection, own) for own in in_rounds}
     found: Standings = {}
-    for rounds in chained(await _counted_rounds(connection, family)):
-        found |= await _computed(connection, rounds, partial(_standings, rolls))
+    for rounds in chained(await counted_rounds(connection, family)):
+        found |= await computed(connection, rounds, partial(_standings, rolls))
     return found
 
 
@@ -270,11 +268,11 @@ def _before_departures(election: str, rounds: Sequence[CountedRound]) -> list[De
 
 
 async def _chain_of(connection: Connection, row: ElectionRow) -> list[CountedRound]:
-    chains = chained(await _counted_rounds(connection, await family_of(connection, row.election)))
+    chains = chained(await counted_rounds(connection, await family_of(connection, row.election)))
     return next(rounds for rounds in chains if any(own.election == b64(row.election) for own in rounds))
 
 
-async def _computed(
+async def computed(
     connection: Connection, rounds: Sequence[CountedRound], work: Callable[[Sequence[CountedRound]], T]
 ) -> T:
     """Most decisions follow from the counts alone, so the ballots are read only if `work` asks for them."""
@@ -297,8 +295,8 @@ async def _computed(
     return await in_thread(connection, in_child, partial(work, complete))
 
 
-async def _counted_rounds(connection: Connection, family: Sequence[OpenedRound]) -> list[CountedRound]:
-    finished = [await _with_documents(connection, own) for own in family if not own.is_running]
+async def counted_rounds(connection: Connection, family: Sequence[OpenedRound]) -> list[CountedRound]:
+    finished = [await with_documents(connection, own) for own in family if not own.is_running]
     rounds = {own.row.election: await _counted(connection, own) for own in finished if own.row.tally_at}
     for own in finished:
         if own.is_dropped and (earlier := rounds.get(own.link.first_round)):
@@ -323,7 +321,7 @@ async def _counted(connection: Connection, opened: OpenedRound) -> CountedRound:
     return replace(counted, lacks_quorum=lacks_quorum(counted.definition, roll, meeting.quorum, meeting.quorum_by))
 
 
-async def _with_documents(connection: Connection, opened: OpenedRound) -> OpenedRound:
+async def with_documents(connection: Connection, opened: OpenedRound) -> OpenedRound:
     whole = await _whole_row(connection, opened.row.election)
     row = msgspec.structs.replace(opened.row, definition=whole.definition, tally=whole.tally, draft=whole.draft)
     return replace(opened, row=row)

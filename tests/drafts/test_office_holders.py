@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from ballot.http.actions import ballots
 from ballot.ledger.format.base64url import unb64
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from tests.support import node
@@ -104,15 +105,14 @@ async def test_a_repeat_leaves_out_a_nominee_who_declined_and_an_officer_beside_
         assert standing(await (await vote.make("/annul", reason="Guests voted.")).get()) == ["Ada", "Bo"]
 
 
-async def test_the_repeat_of_a_runoff_does_not_elect_its_winner_who_declined(committee):
+async def test_a_tie_is_settled_if_the_winner_of_its_annulled_runoff_has_declined(committee):
     first = await committee.add_vote(await committee.meeting(), contests=[CHAIR])
     await held(first, TIE)
     second = await first.make("/second-round")
     await held(second, {"Ada": 6, "Bo": 1})
     await declined(second, 0, "Ada")
-    repeat = await second.make("/annul", reason="Guests voted.")
-    assert standing(await repeat.get()) == ["Bo"]
-    assert winners(await held(repeat, {"Bo": 7})) == [["Bo"]]
+    assert await second.make("/annul", reason="Guests voted.") == second
+    assert winners(await first.get("/results")) == [["Bo"]]
 
 
 async def test_annulling_a_vote_annuls_its_further_rounds(committee):
@@ -172,6 +172,32 @@ async def test_declining_an_unopposed_office_frees_her_for_another(committee):
     await officers.post("/rulings", question=1, kind="declined", candidates=["Lea Roth"], reason="In the hall.")
     assert winners(await held(clerk, {"Lea Roth": 7})) == [["Lea Roth"]]
     assert "another office" in str(await refused(officers.post("/rulings/take-back", number=1, reason="A mistake.")))
+
+
+async def check_late_rule(committee):
+    meeting = await committee.meeting()
+    chair = await committee.add_vote(meeting, contests=[CHAIR])
+    await held(chair, {"Ada": 7})
+    await committee.ask("PATCH", f"/elections/{meeting}", {"one_office": True})
+    first = await committee.add_vote(meeting, contests=[contest("Clerk", "Cy", "Di", rules={"ties": "open"})])
+    await held(first, {"Cy": 3, "Di": 3})
+    second = await first.make("/second-round", nominated=[{"name": "Ada"}])
+    floor = await committee.add_vote(meeting, contests=[contest("Auditor", "Ada", "Max")])
+    obstacles = (await committee.ask("GET", f"/meetings/{meeting}/obstacles"))["obstacles"]
+    for vote in (second, floor):
+        assert (await refused(vote.open())).cause == "holds_office"
+    await declined(chair, 0, "Ada")
+    assert winners(await held(second, {"Ada": 7})) == [["Ada"]]
+    return [obstacle["cause"] for obstacle in obstacles]
+
+
+async def test_a_rule_that_is_set_late_keeps_an_earlier_winner_out_of_a_runoff(committee):
+    assert await check_late_rule(committee) == ["holds_office"] * 2
+
+
+async def test_the_leader_keeps_her_out_even_if_the_worker_has_read_an_older_decision(committee, monkeypatch):
+    monkeypatch.setattr(ballots, "counted_offices", lambda *_: [])
+    assert await check_late_rule(committee) == []
 
 
 async def test_an_award_is_no_office(committee):

@@ -47,6 +47,7 @@ from .model import (
     with_limits,
 )
 from .renaming import CandidateId, check_withdrawals, still_listed
+from .repeated_rounds import EarlierQuestion, as_decided
 from .sources import BallotSources
 
 Purpose = Literal["correction", "copy"]
@@ -59,6 +60,7 @@ class Original:
 
     If it is a correction or a repeat itself, `first` is the election that began the line, and that had the nominations.
     `departed` has those whom a ruling took out, each with the number of the question or unopposed position.
+    If it is a further round that is held again, `earlier` has the questions of the round before.
     """
 
     election: bytes
@@ -67,6 +69,13 @@ class Original:
     withdrawn: Withdrawn = field(default_factory=dict)
     first: "Original | None" = None
     departed: Sequence[tuple[int, str]] = ()
+    earlier: Sequence[EarlierQuestion] = ()
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether it is a further round, and none of its questions is due any more."""
+        numbers = [number for number in self.held.continues or () if number is not None]
+        return bool(self.earlier) and not any(self.earlier[number].basis.standing.can_continue for number in numbers)
 
     @cached_property
     def nominations(self) -> Nominations:
@@ -166,15 +175,26 @@ def new_draft(original: Original, purpose: Purpose, change: DraftChange | None =
         return amended(with_contests(settings, contests), change)
     if change.contests is not UNSET:
         _require_no_nominations(change.contests)
-        listed = _without(with_ids(change.contests, before=contests), still_listed(change.contests, contests, gone))
-        return amended(with_contests(settings, contests), replace(change, contests=listed))
+        gone = still_listed(change.contests, contests, gone)
+        listed = as_decided(with_ids(change.contests, before=contests), original.earlier, gone, are_entered=True)
+        draft = amended(with_contests(settings, contests), replace(change, contests=_without(listed, gone)))
+        return _with_one_office_kept(draft, original)
     if change.questions and change.one_office:
         change = replace(change, one_office=among(change.one_office, change.questions))
     # A program's questions may still have those who withdrew, so these are recognised before they are taken out.
     draft = amended(with_contests(settings, contests), change)
     if not change.question_ids:
         check_withdrawals(contests, contests_of(draft), gone)
-    return with_contests(draft, _without(contests_of(draft), gone))
+    listed = as_decided(contests_of(draft), original.earlier, gone, are_entered=change.questions is not UNSET)
+    return _with_one_office_kept(with_contests(draft, _without(listed, gone)), original)
+
+
+def _with_one_office_kept(draft: ElectionDraft, original: Original) -> ElectionDraft:
+    """States "one office each" if a further round has gained somebody whom that rule lists."""
+    rules = [question.basis.standing.one_office for question in original.earlier]
+    if draft.one_office or not any(isinstance(rule, list) and among(rule, draft.questions) for rule in rules):
+        return draft
+    return with_contests(replace(draft, one_office=True), contests_of(draft))
 
 
 def as_stored(draft: ElectionDraft, original: Original, change: DraftChange) -> ElectionDraft:

@@ -4,12 +4,15 @@ An unopposed office becomes final when its ballot opens, with a first ruling, at
 ruling against its holder is taken back. Each of these asks `_other_offices`.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from ...ledger.causes import CauseValues
+from ..counting.seat_rules import is_about_things
 from ..definitions.draft import ElectionDraft
 from ..election.book import Denied
+from ..further_rounds.standing import ContestStanding
+from ..life_cycle import TALLIED
 from ..seating.decision_types import Decision, Ruling
 from ..seating.unopposed import UnopposedResult
 from .across_votes import require_same_spellings
@@ -17,12 +20,34 @@ from .names import Spellings
 from .sources import BallotSources, on_ballot
 
 
+def counted_votes(sources: BallotSources) -> dict[bytes, ElectionDraft]:
+    """Returns the ballots of those votes of a meeting that have elected, or could have elected, somebody."""
+    return {
+        vote: stored.fixed
+        for vote, stored in sources.drafts.items()
+        if stored.status is TALLIED and stored.can_elect and stored.fixed and on_ballot(stored.fixed)
+    }
+
+
+def counted_offices(
+    sources: BallotSources, standings: Mapping[bytes, Sequence[ContestStanding]]
+) -> list[tuple[str, Decision]]:
+    """Returns what some of the `counted_votes` have decided, with the text of each question."""
+    ballots = counted_votes(sources)
+    return [
+        (question.text, standing.decision)
+        for vote, questions in standings.items()
+        for question, standing in zip(ballots[vote].questions, questions, strict=False)
+        if not is_about_things(question)
+    ]
+
+
 def require_no_office_holder(
     sources: BallotSources, opened: ElectionDraft, counted: Sequence[tuple[str, Decision]] = ()
 ) -> None:
     """Raises Denied if somebody on this ballot holds another office of the meeting, unopposed or `counted`.
 
-    The leader checks only the unopposed. A count does not know of them, but passes over those who won a vote.
+    A count passes over those who won a vote under "one office each", so the leader checks only the others.
     """
     names, votes = on_ballot(opened), [vote for vote, stored in sources.drafts.items() if stored.can_elect]
     unopposed = [(won.position, won.decision) for vote in votes if names for won in sources.unopposed(vote)]

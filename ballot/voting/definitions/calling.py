@@ -7,7 +7,7 @@ from msgspec.structs import asdict
 
 from ..contests.model import Contests
 from ..scheme import DEFAULT_SCHEME, SchemeName
-from .definition import MAX_TITLE
+from .definition import MAX_TITLE, as_title
 from .draft import Audience, DraftBody, DraftChange, ElectionDraft, ProxyCap, Threshold, Time, amended_vote, draft_of
 from .language import Language
 from .one_office import OneOffice
@@ -79,8 +79,7 @@ class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     @property
     def draft(self) -> ElectionDraft:
         """Without what it takes from its meeting."""
-        text = (self.contests or self.questions)[0].text
-        title = self.title or (text if len(text) <= MAX_TITLE else text[: MAX_TITLE - 1] + "…")
+        title = self.title or as_title((self.contests or self.questions)[0].text)
         one_office = self.one_office or False
         words = draft_of(
             DraftBody(

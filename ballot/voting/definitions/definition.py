@@ -474,3 +474,8 @@ def _check_text(what: str, text: str, limit: int, field: str = "", *, lines: boo
 def check_hex(what: str, text: str, length: int) -> None:
     if len(text) != 2 * length or text.strip("0123456789abcdef"):
         raise DefinitionError(f"{what} is not {length} bytes in lower-case hex")
+
+
+def as_title(text: str) -> str:
+    """Shortens a question's text to the length of a title."""
+    return text if len(text) <= MAX_TITLE else text[: MAX_TITLE - 1] + "…"

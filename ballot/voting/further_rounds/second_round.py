@@ -9,10 +9,10 @@ from msgspec.structs import replace
 from ..counting.result_types import CountDocument
 from ..counting.seat_rules import FurtherRound, candidates_of, further_rounds_of, terms_of
 from ..counting.traits import traits_of
-from ..definitions.definition import MAX_TITLE, Definition
+from ..definitions.definition import MAX_TITLE, Definition, as_title
 from ..definitions.language import Language
 from ..definitions.one_office import OneOffice, person_of
-from ..definitions.question import Question
+from ..definitions.question import About, Question
 from ..seating.contest import Contest
 from ..seating.decision_types import DEPARTURES, Decision, OpenTie, Seat
 from ..seating.first_edition.seating import obstacle
@@ -75,6 +75,12 @@ def next_question(
     if not (names := list(dict.fromkeys([*field, *nominated]))):
         return None
     return ballot_for(with_newcomers(counts, nominated), decision, names, plan)
+
+
+def with_late_statements(question: Question, earlier: Question) -> Question:
+    """Adds the statements of the `earlier` question, which also has those that came after its opening."""
+    about = {name: text for own in (question, earlier) for name, text in zip(own.options, own.about, strict=False)}
+    return replace(question, about=[about.get(name, About()) for name in question.options] if about else [])
 
 
 def _recalls_those_without_votes(decision: Decision, plan: FurtherRound | None) -> bool:
@@ -187,13 +193,34 @@ def second_title(title: str, language: Language, number: int = 2) -> str:
     >>> second_title(second_title("Vorstand 2027: zweiter Wahlgang", "de", 3), "de", 4)
     'Vorstand 2027: 4. Wahlgang'
     """
-    names = [NAME[language], *(NUMBERED[language].format(later) for later in range(3, number + 1))]
-    first = title
-    for name in names:
-        first = first.removesuffix(f" ({name})").removesuffix(f": {name}")
+    name = _round_names(language, number)[-1]
+    first = _first_title(title, language, number)
     is_sentence = unicodedata.category(first[-1:] or " ") in ("Po", "Pe")
-    ending = f" ({names[-1]})" if is_sentence or language == "fr" else f": {names[-1]}"
+    ending = f" ({name})" if is_sentence or language == "fr" else f": {name}"
     return title if len(first + ending) > MAX_TITLE else first + ending
+
+
+def round_title(
+    title: str, language: Language, number: int, earlier: Sequence[Question], questions: Sequence[Question]
+) -> str:
+    """Returns the `second_title` of a round that asks only these `questions` of the `earlier` ones.
+
+    A title that names a question which is not asked again gives way to the first question that is.
+    """
+    first = _first_title(title, language, number)
+    texts = [question.text for question in questions]
+    is_left_out = any(as_title(question.text) == first for question in earlier if question.text not in texts)
+    return second_title(as_title(texts[0]) if is_left_out else title, language, number)
+
+
+def _round_names(language: Language, last: int) -> list[str]:
+    return [NAME[language], *(NUMBERED[language].format(number) for number in range(3, last + 1))]
+
+
+def _first_title(title: str, language: Language, number: int) -> str:
+    for name in _round_names(language, number):
+        title = title.removesuffix(f" ({name})").removesuffix(f": {name}")
+    return title
 
 
 def _tied_in_count(contest: Contest) -> set[str]:
