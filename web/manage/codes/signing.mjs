@@ -72,6 +72,7 @@ export async function openSigned(desk, shown, isByHand = false) {
 /** Lists the acts of a show of hands: the opening, the ticks of the `entitled` in the order of their ids, the close. */
 function showOfHands(eid, entitled) {
   const voters = entitled.map(({ id }) => id).sort((first, second) => compare(unbase64url(first), unbase64url(second)));
+  /** @type {[string, object][]} */
   const acts = [["open", { eid }]];
   for (let start = 0; start < voters.length; start += MOST_ORDERED)
     acts.push(["paper/voters", { voters: voters.slice(start, start + MOST_ORDERED) }]);
