@@ -37,7 +37,7 @@ from ...voting.further_rounds.standing import RoundSummary
 from ...voting.presence import Presence
 from ...voting.seating.decision import Decision
 from ...voting.seating.unopposed import UnopposedResult
-from ...voting.vote_links import amendments_among, links_among
+from ...voting.vote_links import links_among
 from ..plumbing.parse import B64, encode
 from ..plumbing.position import FRESH_S
 from ..plumbing.problems import refusal_of
@@ -45,7 +45,7 @@ from ..plumbing.proofs import ConsistencyProof
 from ..plumbing.sse import LASTS_S
 from ..services import Services
 from ..signin.permissions import meeting_row
-from ..views.agenda import DebateEvent, debate_event
+from ..views.agenda import DebateEvent, debate_event, motion_title
 from ..views.elections import StatusWord
 from ..views.ledger import EntryView
 from ..views.meetings import MeetingStatus, presence_at, settings_of, status_of, total_attendance
@@ -193,9 +193,7 @@ async def _with_links(services: Services, connection: Connection, meeting: bytes
     ids = await queries.vote_ids(connection, meeting)
     if earlier := links_among(ids, "repeats").get(vote.id):
         vote = msgspec.structs.replace(vote, repeats=B64(earlier))
-    if (motion := amendments_among(ids).get(vote.id)) and (row := await queries.election(connection, motion)):
-        vote = msgspec.structs.replace(vote, motion=(await services.draft(connection, row)).title)
-    return vote
+    return msgspec.structs.replace(vote, motion=await motion_title(services, connection, ids, vote.id))
 
 
 async def _presence(connection: Connection, meeting: MeetingRow, changed_at: int) -> PresenceEvent:

@@ -63,6 +63,7 @@ class DebateEvent(msgspec.Struct, frozen=True):
     text: str = ""
     questions: list[Question] = []
     elected: Annotated[list[ElectedOfficers], doc("Those whom the chair has declared elected unopposed.")] = []
+    motion: Annotated[str, doc("For an amendment, the title of its motion.")] = ""
 
 
 class NotesView(msgspec.Struct, frozen=True):
@@ -122,7 +123,15 @@ async def debate_event(services: Services, connection: Connection, meeting: Meet
         return DebateEvent()
     draft = await services.draft(connection, vote)
     elected = await _declared_officers(services, connection, vote) if vote.declared_us else []
-    return DebateEvent(B64(item.id), draft.title, draft.description, draft.questions, elected)
+    motion = await motion_title(services, connection, await queries.vote_ids(connection, meeting.election), item.id)
+    return DebateEvent(B64(item.id), draft.title, draft.description, draft.questions, elected, motion)
+
+
+async def motion_title(services: Services, connection: Connection, votes: Sequence[bytes], vote: bytes) -> str:
+    """Returns the title of the motion that this one of a meeting's `votes` amends, or an empty text."""
+    motion = amendments_among(votes).get(vote)
+    row = await queries.election(connection, motion) if motion else None
+    return (await services.draft(connection, row)).title if row else ""
 
 
 async def _declared_officers(

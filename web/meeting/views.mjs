@@ -162,7 +162,7 @@ function lastVote(round) {
     return notice({ title: t("meeting.excluded"), text: html`${name}${asWritten(reason)}` });
   };
   const progress = progressOf(vote, seat.known.turnout);
-  const isByHand = isAllByHand(vote, seat.known.turnout);
+  const isByHand = !round.isOpen && isAllByHand(vote, seat.known.turnout);
   const isHandDue = vote.show_of_hands && slips.some(({ own }) => isByHand || own.on_paper);
   const state =
     vote.status === "tallied" && round.definition

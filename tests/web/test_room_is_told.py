@@ -1,0 +1,69 @@
+"""Phones and the projector tell the room of amendments, shows of hands, declared officers and lone candidates."""
+
+import os
+
+import pytest
+from playwright.async_api import expect
+
+from tests.support.drafting import WEIGHTS, Committee, contest
+from tests.support.meetings import count_hands, motion
+from tests.web.console import signed_in
+from tests.web.shots import flaws
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+AMENDS = "Amendment to: Spend £30,000 on the roof"
+
+
+async def all_say(screens, moment, *sentences):
+    for name, page in screens.items():
+        for sentence in sentences:
+            await expect(page.locator("main")).to_contain_text(sentence)
+        if folder := os.environ.get("SHOTS"):
+            await page.screenshot(path=f"{folder}/{moment}-{name}.png")
+
+
+async def an_amendment_is_carried_by_show_of_hands(committee, meeting, screens):
+    roof = await committee.add_vote(meeting, questions=[motion("Spend £30,000 on the roof")])
+    amendment = await committee.add_vote(meeting, questions=[motion("Make it £18,000")], amends=roof.id)
+    await committee.ask("PUT", f"/meetings/{meeting}/debate", {"item": amendment.id})
+    await all_say(screens, "debate", "Under discussion", AMENDS)
+    await amendment.post("/open", by_hand=True)
+    await all_say(screens, "hands", "This vote is by show of hands.", AMENDS)
+    await expect(screens["phone"].locator(".notice")).to_have_count(1)
+    await count_hands(amendment, {weight: [[0]] for weight in WEIGHTS})
+    await all_say(screens, "carried", "Carried.", AMENDS)
+    await expect(screens["phone"].locator(".notice")).to_have_count(0)
+    await roof.open()
+    await roof.count(7)
+    await all_say(screens, "unapplied", "the wording of this motion was not changed")
+
+
+async def a_lone_candidate_gets_yes_and_no(committee, meeting, screens):
+    first = await committee.add_vote(meeting, contests=[contest("Treasurer", "Bo", "Cy")])
+    await first.open()
+    await first.count({"Bo": 1, "Cy": 4})
+    await first.post("/rulings", kind="declined", candidates=["Cy"], new_vote=True, reason="In the hall.")
+    second = await first.make("/second-round", yes_no_if_alone=True)
+    await second.open()
+    await all_say(screens, "lone", "Yes (Bo)", "Bo needs more Yes than No.")
+    await expect(screens["phone"].locator("main")).not_to_contain_text("tie")
+    await second.count({"Bo": 6, "None of these": 1})
+    await all_say(screens, "lone-elected", "Bo is elected.", "Yes (Bo)")
+
+
+async def test_the_room_is_told_what_is_going_on(pages):
+    committee = await Committee.of(pages.town)
+    meeting = await committee.meeting(audience="everyone")
+    async with (
+        pages.at(f"/meeting/#{meeting}", "phone", script=signed_in(committee.voters[0], "none")) as phone,
+        pages.at(f"/meeting/screen/#{meeting}") as wall,
+    ):
+        screens = {"phone": phone, "wall": wall}
+        await an_amendment_is_carried_by_show_of_hands(committee, meeting, screens)
+        await a_lone_candidate_gets_yes_and_no(committee, meeting, screens)
+        auditors = contest("Auditors", "Ada", "Eve", unopposed=True, rules={"seats": 2})
+        await (await committee.add_vote(meeting, contests=[auditors])).post("/declare")
+        await all_say(screens, "declared", "Auditors", "Elected unopposed, without a vote: Ada and Eve.")
+        assert await flaws(phone) == await flaws(wall) == []
+    await committee.ask("POST", f"/meetings/{meeting}/end", {})
