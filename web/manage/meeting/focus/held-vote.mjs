@@ -13,7 +13,7 @@ import { roundBody, roundFields } from "../../result/next-round.mjs";
 import { address } from "../../route.mjs";
 import { takesTurns } from "../../trustee-keys.mjs";
 import { awaitsHands } from "../business.mjs";
-import { putFirst } from "../votes.mjs";
+import { hasCandidates, putFirst } from "../votes.mjs";
 import { openOfficeNotices, quorumNotice } from "./warnings.mjs";
 
 /**
@@ -79,9 +79,11 @@ export class HeldVote {
     const hasRound = kinds.includes("further_round") || kinds.includes("repeat") || this.#isNominating(vote);
     if (desk.isObserver || business.runningVote || !(hasRuling || hasRound))
       return { choices: nothing, buttons: steps.onward(vote.id) };
-    const ways = hasRuling && hasRound ? this.#waysView(vote) : nothing;
+    // A motion can only be tied if its rules provide for a casting vote.
+    const way = this.#ways[vote.id] ?? (hasCandidates(vote) ? "round" : "ruling");
+    const ways = hasRuling && hasRound ? this.#waysView(vote, way) : nothing;
     const later = steps.later(vote.id);
-    if (hasRuling && (!hasRound || this.#ways[vote.id] === "ruling")) {
+    if (hasRuling && (!hasRound || way === "ruling")) {
       const ruling = button(t("chair.tie"), { kind: "main", busy: desk.busy, onClick: this.focus.rulings.open });
       return { choices: ways, buttons: [ruling, later] };
     }
@@ -97,13 +99,13 @@ export class HeldVote {
     };
   }
 
-  /** @param {Vote} vote */
-  #waysView({ id }) {
+  /** @param {Vote} vote @param {string} chosen */
+  #waysView({ id }, chosen) {
     /** @type {import("../../choices.mjs").Option[]} */
     const options = ["round", "ruling"].map((way) => [way, t(`desk.way.${way}`), t(`desk.way.${way}.about`)]);
     const choose = this.desk.updating((way) => (this.#ways[id] = way));
     return html`<fieldset class="ways"><legend>${t("desk.way")}</legend>
-      <div>${radioButtons("way", options, this.#ways[id] ?? "round", choose)}</div></fieldset>`;
+      <div>${radioButtons("way", options, chosen, choose)}</div></fieldset>`;
   }
 
   /** @param {Vote} vote */
