@@ -62,7 +62,10 @@ class Chair:
         await self._api.ask("PUT", f"/api/elections/{b64(vote)}/exclusions/{b64(voter)}", {"reason": reason})
 
     async def annul(self, vote: bytes, reason: str, order: bytes | None = None) -> bytes:
-        """Returns the id of the repeat. With voting codes, `order` signs `orders.annulling(reason)`."""
+        """Returns the id of the repeat, or of the vote itself if it is a further round that is no longer due.
+
+        With voting codes, `order` signs `orders.annulling(reason)`.
+        """
         path = f"/api/elections/{b64(vote)}/annul" + (f"?order={b64(order)}" if order else "")
         return unb64((await self._api.ask("POST", path, {"reason": reason})).json()["id"])
 

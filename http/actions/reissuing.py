@@ -1,7 +1,6 @@
 """Corrects an election and sends it again: a corrected copy takes its place, and voters get one mail about it."""
 
 import asyncio
-import dataclasses
 from contextlib import suppress
 from functools import partial
 from hashlib import sha256
@@ -13,7 +12,6 @@ from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
 from ...ledger.cluster_version import UPGRADE_NEEDED
-from ...projections.db.rows import Connection
 from ...projections.elections import corrections, nominations, queries, trustees
 from ...projections.mail import mail_views
 from ...projections.results import decisions
@@ -24,23 +22,22 @@ from ...voting.contests.copies import Original, as_stored, new_draft
 from ...voting.contests.lone_candidates import with_yes_no_if_alone
 from ...voting.contests.model import DraftContest
 from ...voting.definitions.draft import DraftChange, ElectionDraft, changes_contests, contests_of
-from ...voting.election.book import definition_of
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.mail import CANCELLATION, INVITATION, ScheduleResultMail
 from ...voting.election.preparing import check_voters
 from ...voting.election.reissuing import ReissueElection, ReviewedCandidate
-from ...voting.leading_rounds import DraftLinks, PlannedRound, require_round_can_open
 from ...voting.life_cycle import CANCELLED, RUNNING
 from ...voting.seating.workable import check_workable
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import known_election, own_election
-from .amending import as_the_leader_would, encoded
+from .amending import encoded
 from .attachments import removal_of_all
 from .copying import draft_copy
 from .mailing import allow_news, notify_voters
 from .opening import open_election
 from .originals import YesNoIfAlone, in_readable_form, read_for_repeat, require_not_settled, with_inherited_rules
+from .round_opening import require_round_could_open
 from .texts import tidy_text
 
 
@@ -173,19 +170,8 @@ async def _require_worth_sending(services: Services, election: bytes, draft: Ele
     check_clear_winners(draft)
     check_voters(draft.questions, await services.ask(franchises.listed, election))
     if draft.first_round:
-        await services.ask(_require_round_could_open, election, draft)
-
-
-async def _require_round_could_open(connection: Connection, election: bytes, draft: ElectionDraft) -> None:
-    """Makes the leader's checks of the corrected round, as if the original were cancelled."""
-    family = await decisions.as_if_cancelled(connection, election)
-    definitions = {own.row.election: definition_of(own.row.definition) for own in family.rounds}
-    ballot = {name: getattr(draft, name) for name in ("questions", "one_office", "unopposed", "way", "organiser_key")}
-    fixed = DraftLinks.of(json.encode(draft)).rules() if draft.continues else None
-    planned = PlannedRound(replace(definitions[election], **ballot), fixed, has_vacancies=bool(draft.vacancies))
-    family = dataclasses.replace(family, would_change=await decisions.rehearsed(connection, family.rounds, planned))
-    with as_the_leader_would():
-        require_round_can_open(family, planned, definitions[planned.follows], definitions[family.first_round(election)])
+        family = await services.ask(decisions.as_if_cancelled, election)
+        await services.ask(require_round_could_open, family, draft)
 
 
 async def corrected_draft(services: Services, original: Original, change: DraftChange) -> ElectionDraft:
