@@ -25,7 +25,7 @@ from .seating.decision_types import Decision, RoundLink
 from .seating.unopposed import UnopposedResult
 
 BusinessKind = Literal["close", "count", "ruling", "further_round", "repeat", "vote", "reword", "declare", "discuss"]
-WarningCode = Literal["no_quorum", "lot", "office_open", "obstacle"]
+WarningCode = Literal["no_quorum", "lot", "office_open", "obstacle", "partial_repeat"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -201,7 +201,15 @@ class _Meeting:
                 kind: BusinessKind = "repeat" if contest.decision.verdict == "no_quorum" else "further_round"
                 offices = self._earlier_offices(contest.hopefuls, contest) if contest.standing.has_one_office else []
                 warnings = _warnings(contest.latest, [contest.question], offices)
+                if kind == "repeat" and self._is_repeated_in_parts(contest.latest):
+                    warnings.append(BusinessWarning("partial_repeat"))
                 yield BusinessEntry(kind, contest.item, link.election, link.question, warnings)
+
+    def _is_repeated_in_parts(self, vote: MeetingVote) -> bool:
+        """Tells whether a vote decided nothing, yet its next round would leave out an office that waits for another."""
+        decisions = [standing.decision for standing in vote.standings]
+        is_latest = all(decision.rounds[-1].election == vote.id for decision in decisions)
+        return is_latest and {decision.verdict for decision in decisions} == {"no_quorum", "waiting"}
 
     def remaining(self, agenda: Sequence[str], reached: int) -> Iterator[BusinessEntry]:
         passed = set(agenda[:reached])

@@ -135,6 +135,21 @@ async def test_an_office_that_would_wait_for_a_vote_without_a_quorum_is_warned_o
     assert winners(await hold(floor, {"Ada": 6, "Bo": 1})) == [["Ada"]]
 
 
+async def test_a_ballot_without_a_quorum_is_repeated_in_one_vote_by_annulling_it(committee):
+    meeting = await committee.meeting(one_office=True, quorum=3, needs_quorum=True)
+    offices = [office("Chair", "Ada", "Bo", ties="open"), office("Treasurer", "Ada", "Cy", ties="open")]
+    first = await committee.add_vote(meeting, contests=offices)
+    await mark(first, present=False)
+    await first.open()
+    await first.post("/close")
+    await first.results()
+    await mark(first, present=True)
+    assert await due(committee, meeting) == [("repeat", first.id, 0, "partial_repeat")]
+    repeat = await first.make("/annul", reason="It had no quorum.")
+    assert winners(await hold(repeat, {"Ada": 7}, {"Ada": 1, "Cy": 6})) == [["Ada"], ["Cy"]]
+    assert await due(committee, meeting) == []
+
+
 async def test_an_exclusion_can_cost_one_vote_its_quorum(committee):
     meeting = await committee.meeting(quorum=3)
     discharge = await committee.add_vote(meeting, questions=[motion("That the board be discharged")])
