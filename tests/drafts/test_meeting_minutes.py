@@ -91,7 +91,7 @@ async def test_the_minutes_name_who_was_declared_elected_and_what_stayed_open(co
     left_open = minutes.partition("Left open when the meeting ended")[2].partition("The meeting\n")[0]
     assert [line for line in left_open.splitlines() if ": " in line] == [
         "1. Officers (Secretary): The tie was not settled.",
-        "1. Officers (Treasurer): No further round was held.",
+        "1. Officers (Treasurer): A further round was due, but was not held.",
         "That the accounts be approved: It was not put to the vote.",
     ]
 
