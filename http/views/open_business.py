@@ -24,8 +24,8 @@ class BusinessWarningView(msgspec.Struct, frozen=True, omit_defaults=True):
     """What the chair should know before a vote. Later versions may add codes.
 
     `no_quorum`: the meeting's quorum is missing now. `lot`: an election leaves ties to the lot. `office_open`: its
-    result would wait for the office in the earlier `vote`. `obstacle`: it cannot open. `partial_repeat`: a further round
-    would leave out an office that waits for another, whereas annulling the vote repeats all of it.
+    result would wait for the office in the earlier `vote`. `obstacle`: it cannot open. `partial_repeat`: a further
+    round would leave out an office that waits for another, whereas annulling the vote repeats all of it.
     """
 
     code: WarningCode
