@@ -153,8 +153,9 @@ async def begin_meeting(stage: Stage, page: Page) -> None:
     await page.click("main .card button.main")
     await page.wait_for_selector(".roll .people li")
     await go(page, "agenda")
-    await add_vote(page, "Are the accounts approved?")
-    await save_vote(page)
+    for text in ("Are the accounts approved?", "Shall the club buy new clocks?", "Shall we join the county league?"):
+        await add_vote(page, text)
+        await save_vote(page)
     await go(page, "room")
     await press(page, "Begin the meeting")
     await says(page, "Present: 0 of")
@@ -162,6 +163,7 @@ async def begin_meeting(stage: Stage, page: Page) -> None:
 
 async def take_meeting(stage: Stage, page: Page) -> None:
     meeting = console.election_on(page)
+    await page.set_viewport_size(LAPTOP)
     async with AsyncExitStack() as stack:
         phones = []
         for name in ANSWERS:

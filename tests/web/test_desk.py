@@ -179,6 +179,9 @@ async def test_a_vacant_seat_is_stated_and_its_only_nominee_faces_yes_and_no(tow
         await press(page, "Nominate candidates")
         await page.get_by_label("New candidates, one on each line").fill("Cy")
         await page.click(".now > footer .main")
+        await expect(page.locator(".now-facts")).to_contain_text("Nobody is elected.")
+        await page.get_by_role("button", name="Open the vote for").dispatch_event("click", {"detail": 2})
+        assert await page.locator("button.busy").count() == 0, "the second click of a double click opens nothing"
         further_round = await open_next(page, committee, meeting)
     assert (await further_round.get())["questions"][0]["options"] == ["Cy", "None of these"]
 

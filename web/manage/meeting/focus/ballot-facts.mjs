@@ -2,6 +2,7 @@
 // What a vote asks and how it is decided, as the chair reads it out.
 
 import { traitsOf } from "../../../lib/counting/traits.mjs";
+import { isYesNo } from "../../../lib/definitions/yes-no.mjs";
 import { isNamed } from "../../../lib/scheme/name.mjs";
 import { asWritten } from "../../../ui/components.mjs";
 import { t } from "../../../ui/i18n.mjs";
@@ -20,6 +21,7 @@ import { seatsAndMethod } from "../votes.mjs";
 
 /** @param {Question} question */
 function tieRule(question) {
+  if (isYesNo(question)) return t("desk.tie.nobody");
   if (!traitsOf(question.method).isMotion) return tieSentence(question);
   return t(question.rules?.ties === "decide" ? "desk.tie.casting" : "desk.tie.fails");
 }

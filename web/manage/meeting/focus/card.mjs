@@ -19,16 +19,23 @@ import { html, nothing } from "../../../ui/page.mjs";
 /** A title can be a whole motion. Beyond so many characters it gets smaller type. */
 const LONG_TITLE = 60;
 
+/** The next card's button takes the place of the last one, so the second click of a double click could open a vote. */
+const IGNORING_DOUBLE_CLICKS = {
+  capture: true,
+  handleEvent: (/** @type {MouseEvent} */ event) => event.detail > 1 && event.stopPropagation(),
+};
+
 /** @param {Card} card */
 export function cardView({ title, labels, tag, body, warnings = nothing, tools = nothing, buttons = nothing }) {
   return html`<section class="now" aria-labelledby="now-title">
     <header>
-      <div><p>${labels.filter(Boolean).join(" · ")}</p><h2 id="now-title" class=${title.length > LONG_TITLE ? "long-title" : ""} tabindex="-1">${asWritten(title)}</h2></div>
+      <p>${labels.filter(Boolean).join(" · ")}</p>
+      <h2 id="now-title" class=${title.length > LONG_TITLE ? "long-title" : ""} tabindex="-1">${asWritten(title)}</h2>
       ${tag ? html`<span class="tag ${tag.kind ?? ""}">${tag.text}</span>` : nothing}
     </header>
     <div class="now-body" tabindex="0" role="group" aria-label=${t("desk.details")}>${body}</div>
     <div class="now-warnings" tabindex="0" role="group" aria-label=${t("desk.warnings")}>${warnings}</div>
     <div class="tools">${tools}</div>
-    <footer class="actions">${buttons}</footer>
+    <footer class="actions" @click=${IGNORING_DOUBLE_CLICKS}>${buttons}</footer>
   </section>`;
 }

@@ -2,6 +2,7 @@
 // Changes what a tie does in an election that is about to open.
 
 import { traitsOf } from "../../../lib/counting/traits.mjs";
+import { isYesNo } from "../../../lib/definitions/yes-no.mjs";
 import { api } from "../../../ui/api.mjs";
 import { asWritten, button } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
@@ -36,7 +37,8 @@ export class TieRule {
 
   /** Draws the link to the form, if the vote has an election. @param {Vote} vote */
   view(vote) {
-    if (this.desk.isObserver || !vote.questions.some(isElection)) return nothing;
+    if (this.desk.isObserver || !vote.questions.some((question) => isElection(question) && !isYesNo(question)))
+      return nothing;
     const edit = this.#edit;
     const form = edit?.election.id === vote.id ? this.dialog.view(t("desk.tie.change"), this.#form(edit)) : nothing;
     return [linkButton(t("desk.tie.change"), () => this.#open(vote)), form];
