@@ -217,3 +217,29 @@ async def test_the_summary_leads_to_the_letters_until_they_are_printed(town, con
         await town.organiser_account.api.ask("PUT", f"/api/meetings/{meeting}/agenda/printed")
         await sue.show(f"{meeting}/summary")
         await expect(sue.page.locator(".draft-summary button.main")).to_have_text("Go to the room")
+
+
+async def test_a_ballot_of_two_offices_without_a_quorum_is_repeated_whole(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting(["Di"], one_office=True, quorum=4, needs_quorum=True)
+    contests = [contest("Chair", "Ada", "Bo"), contest("Clerk", "Ada", "Cy")]
+    officers = await committee.add_vote(meeting, contests=contests, one_office=True)
+    await officers.open()
+    await officers.count({"Ada": 7}, {"Cy": 7})
+    async with console.at(f"{meeting}/room") as sue:
+        await press(sue.page, "Repeat the whole vote")
+        await press(sue.page, "Annul and repeat")
+        await says(sue.page, "The vote had no quorum.", "Ada · Bo", "Ada · Cy", "Open the vote for 3 members")
+
+
+async def test_dropping_an_item_undoes_its_declaration(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    librarian = await committee.add_vote(meeting, contests=[contest("Librarian", "Dee Zane", if_unopposed="elected")])
+    async with console.at(f"{meeting}/room") as sue:
+        await press(sue.page, "Declare elected")
+        await expect(sue.page.locator(".now > header .tag")).to_have_text("Declared")
+        await press(sue.page, "Drop this item")
+        await confirm(sue.page, "Drop this item")
+        await expect(sue.page.locator(".room")).not_to_contain_text("Dee Zane")
+    assert (await librarian.get())["status"] == "cancelled"

@@ -42,12 +42,24 @@ export class Annulling {
     this.dialog = new Dialog(controls.desk, "annul");
   }
 
+  /** @param {{id: string}} vote */
+  #formFor({ id }) {
+    this.#forms[id] ??= new Form(this.controls.desk, "annul-", id, { reason: "", reinstate: Boolean() });
+    return this.#forms[id];
+  }
+
+  /** Opens the form with this reason, unless one is typed. @param {{id: string}} vote @param {string} reason */
+  propose(vote, reason) {
+    const form = this.#formFor(vote);
+    if (!form.text("reason")) form.set({ reason });
+    this.dialog.open();
+  }
+
   /** @param {Schemas["ElectionView"]} vote @param {Schemas["RulingView"][]} rulings */
   view(vote, rulings) {
     const { desk } = this.controls;
     if (desk.isObserver || annulment(vote)) return nothing;
-    this.#forms[vote.id] ??= new Form(desk, "annul-", vote.id, { reason: "", reinstate: Boolean() });
-    const form = this.#forms[vote.id];
+    const form = this.#formFor(vote);
     const gone = leftOut(vote, rulings);
     const label = t("agenda.annul.reinstate", { names: gone.join(", ") });
     const reinstating = checkbox("annul-reinstate", label, form.values.reinstate, (reinstate) =>

@@ -2,12 +2,13 @@
 // The item in focus on the chair's desk. Its state chooses the card.
 
 import { api } from "../../../ui/api.mjs";
-import { notice } from "../../../ui/components.mjs";
+import { ask, notice } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { moment, t } from "../../../ui/i18n.mjs";
 import { fullText } from "../../../ui/motion.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { unopposedView } from "../../../ui/unopposed.mjs";
+import { act } from "../../codes/acts.mjs";
 import { keyed } from "../../keyed.mjs";
 import { isAllUnopposed } from "../../next.mjs";
 import { Rulings } from "../../result/rulings.mjs";
@@ -129,7 +130,7 @@ export class Focus {
     const isDue = business.entriesOf(vote.id).length > 0;
     if (vote.declared_at) {
       const tag = { text: t("desk.tag.declared"), kind: /** @type {const} */ ("good") };
-      return { tag, body, warnings: status, tools: ruling, buttons: steps.onward(vote.id) };
+      return { tag, body, warnings: status, tools: [ruling, this.#dropLink(vote)], buttons: steps.onward(vote.id) };
     }
     const declare = async () => {
       business.choose(vote.id);
@@ -149,11 +150,19 @@ export class Focus {
         steps.runningNotice(),
         lacksQuorum ? notice({ kind: "warn", text: t("desk.declare.inquorate") }) : nothing,
       ],
-      tools: [this.amendLink(vote), ruling],
+      tools: [this.amendLink(vote), ruling, this.#dropLink(vote)],
       buttons: mayDeclare
         ? [controls.button(t("desk.declare"), declare, "main"), steps.later(vote.id)]
         : steps.onward(vote.id),
     };
+  }
+
+  /** Dropping an unopposed item also undoes its declaration. @param {Vote} vote */
+  #dropLink(vote) {
+    const { desk, steps } = this;
+    if (desk.isObserver) return nothing;
+    const question = steps.controls.question("desk.drop", t("desk.drop.text"), () => act(desk, "cancel", {}, vote));
+    return [linkButton(t("desk.drop"), () => ask("desk.drop")), question];
   }
 
   /** @param {string} since @returns {Card} */

@@ -13,8 +13,9 @@ import { roundBody, roundFields } from "../../result/next-round.mjs";
 import { address } from "../../route.mjs";
 import { takesTurns } from "../../trustee-keys.mjs";
 import { awaitsHands } from "../business.mjs";
+import { itemsOf } from "../items.mjs";
 import { hasCandidates, putFirst } from "../votes.mjs";
-import { openOfficeNotices, quorumNotice } from "./warnings.mjs";
+import { openOfficeNotices, quorumNotice, warningsOf } from "./warnings.mjs";
 
 /**
  * @import { Results, Vote } from "../business.mjs"
@@ -42,7 +43,7 @@ export class HeldVote {
     const annul = annulling.view(vote, results?.rulings ?? []);
     const onward = this.steps.onward(vote.id);
     const reason = annulment(vote);
-    if (reason) return { body: notice({ title: t("charts.annulled"), text: asWritten(reason) }), buttons: onward };
+    if (reason) return { body: this.#annulled(vote, reason), buttons: onward };
     if (vote.status === "cancelled")
       return { body: notice({ text: t("chair.void.done") }), tools: annul, buttons: onward };
     const tag = { text: t("desk.state.count") };
@@ -53,13 +54,20 @@ export class HeldVote {
     return this.#counted(vote, results, annul);
   }
 
+  /** @param {Vote} vote @param {string} reason */
+  #annulled({ id }, reason) {
+    const hasRepeat = itemsOf(this.desk).some(({ repeats }) => repeats === id);
+    return html`${notice({ title: t("charts.annulled"), text: asWritten(reason) })}
+      ${hasRepeat ? nothing : html`<p>${t("desk.annulled.final")}</p>`}`;
+  }
+
   /** @param {Vote} vote @param {Results} results @param {unknown} annul @returns {Content} */
   #counted(vote, results, annul) {
     const { rulings } = this.focus;
     const isOpen = this.business.entriesOf(vote.id).length > 0;
     const isOwnTitle = results.questions.length === 1 && vote.title.startsWith(results.questions[0].text);
-    const { choices, buttons } = this.#due(vote, results);
-    const ruling = rulings.link(results, vote);
+    const { choices, buttons, isRuling } = this.#due(vote, results);
+    const ruling = isRuling ? rulings.dialogView(results, vote) : rulings.link(results, vote);
     const figures = html`<a href=${address(vote.id, "results")}>${t("desk.figures")}</a>`;
     return {
       tag: isOpen ? { text: t("desk.tag.open"), kind: "warn" } : { text: t("status.tallied"), kind: "good" },
@@ -85,7 +93,14 @@ export class HeldVote {
     const later = steps.later(vote.id);
     if (hasRuling && (!hasRound || way === "ruling")) {
       const ruling = button(t("chair.tie"), { kind: "main", busy: desk.busy, onClick: this.focus.rulings.open });
-      return { choices: ways, buttons: [ruling, later] };
+      return { choices: ways, buttons: [ruling, later], isRuling: true };
+    }
+    if (warningsOf(entries, "partial_repeat").length) {
+      const onClick = () => this.focus.annulling.propose(vote, t("desk.left.repeat"));
+      return {
+        choices: [notice({ kind: "warn", text: t("desk.repeat.whole.text") }), quorumNotice(steps, entries)],
+        buttons: [button(t("desk.repeat.whole"), { kind: "main", busy: desk.busy, onClick }), later],
+      };
     }
     const label = kinds.includes("repeat") ? "desk.repeat" : vote.first_round ? "chair.further" : "chair.second";
     return {

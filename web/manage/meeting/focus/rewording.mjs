@@ -5,6 +5,7 @@ import { api } from "../../../ui/api.mjs";
 import { asWritten, button, notice } from "../../../ui/components.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
+import { Stopped } from "../../codes/prompt.mjs";
 import { Edit } from "../../draft/edit.mjs";
 import { Form } from "../../form.mjs";
 import { titleOf } from "../../simple/starting-points.mjs";
@@ -74,7 +75,10 @@ export class Rewording {
     if (!wording.text) return form.refuse("text", t("chair.floor.missing"));
     if (wording.text === text && wording.full_text === fullText) return form.refuse("text", t("desk.reword.same"));
     return this.steps.controls.run(async () => {
-      const edit = new Edit(await api.get(`/api/elections/${vote.id}?consistency=linearizable`));
+      const saved = await api.get(`/api/elections/${vote.id}?consistency=linearizable`);
+      const [current] = saved.questions;
+      if (current.text !== text || (current.full_text ?? "") !== fullText) throw new Stopped(t("desk.reword.changed"));
+      const edit = new Edit(saved);
       const [motion] = edit.draft.contests;
       if (edit.draft.title === titleOf(motion)) edit.draft.title = titleOf(wording);
       Object.assign(motion, wording);

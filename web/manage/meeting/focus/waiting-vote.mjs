@@ -171,7 +171,7 @@ export class WaitingVote {
       if (business.entriesOf(earlier).some(({ kind }) => kind !== "ruling")) await this.focus.held.addRound(earlier);
     };
     const results = business.results.get(earlier);
-    const reason = notice({ kind: "warn", text: causeText(obstacle) || asWritten(obstacle.detail) });
+    const reason = notice({ kind: "warn", title: causeText(obstacle) || obstacle.detail, text: t("desk.round.lost") });
     return {
       warnings: [results ? this.focus.rulings.status(results) : nothing, reason],
       buttons: controls.button(t("chair.round.again"), prepare, "main"),

@@ -12,7 +12,7 @@ import { html, nothing } from "../../../ui/page.mjs";
  */
 
 /** @param {Entry[]} entries @param {string} code */
-const warningsOf = (entries, code) =>
+export const warningsOf = (entries, code) =>
   entries.flatMap(({ warnings = [] }) => warnings).filter((warning) => warning.code === code);
 
 /** @param {Entry[]} entries */
