@@ -25,7 +25,7 @@ from .seating.decision_types import Decision, RoundLink
 from .seating.unopposed import UnopposedResult
 
 BusinessKind = Literal["close", "count", "ruling", "further_round", "repeat", "vote", "reword", "declare", "discuss"]
-WarningCode = Literal["no_quorum", "lot", "office_open", "obstacle", "partial_repeat"]
+WarningCode = Literal["no_quorum", "lot", "office_open", "obstacle", "partial_repeat", "amendment_undone"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,6 +45,7 @@ class MeetingVote:
     is_declared: bool = False
     amends: str = ""
     unapplied_amendments: Sequence[str] = ()
+    undone_amendments: Sequence[str] = ()
     lacks_quorum: bool = False
     has_obstacle: bool = False
 
@@ -61,7 +62,7 @@ class MeetingVote:
 
 
 class BusinessWarning(NamedTuple):
-    """`vote` is the earlier one that an `office_open` is about."""
+    """`vote` is the earlier one that an `office_open` or an `amendment_undone` is about."""
 
     code: WarningCode
     vote: str | None = None
@@ -243,7 +244,8 @@ class _Meeting:
             return
         continued = next((contest for contest in self._contests if vote.continues(contest.decision)), None)
         offices = self._earlier_offices(on_ballot(vote.draft), continued) if vote.draft.across_meeting else []
-        warnings = [*_warnings(vote, vote.draft.questions, offices), *obstacle]
+        undone = [BusinessWarning("amendment_undone", amendment) for amendment in vote.undone_amendments]
+        warnings = [*_warnings(vote, vote.draft.questions, offices), *undone, *obstacle]
         kind: BusinessKind = "reword" if vote.unapplied_amendments else "vote"
         yield BusinessEntry(kind, self._item_of(vote), vote.id, None, warnings, vote.unapplied_amendments)
 

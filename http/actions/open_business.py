@@ -10,7 +10,7 @@ from ...projections.elections.queries import ElectionRow
 from ...projections.meetings import meetings
 from ...projections.meetings.agenda import agenda_at, cancelled_before_end
 from ...projections.meetings.meetings import MeetingRow
-from ...projections.results.amendments import unapplied_amendments
+from ...projections.results.amendments import amendment_mismatches
 from ...projections.results.decisions import decided, rulings_of
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.leading_rounds import Family
@@ -75,7 +75,7 @@ async def _read_votes(
 ) -> list[MeetingVote]:
     statuses = await _statuses(connection, meeting, rows)
     motions = amendments_among([row.election for row in rows])
-    unapplied = await unapplied_amendments(connection, services.private, meeting.election)
+    unapplied, undone = await amendment_mismatches(connection, services.private, meeting.election)
     family = Family()
     votes = []
     for row in rows:
@@ -92,6 +92,7 @@ async def _read_votes(
             is_declared=bool(row.declared_us or meeting.ended_us),
             amends=b64(motions.get(name, b"")),
             unapplied_amendments=list(map(b64, unapplied.get(name, ()))),
+            undone_amendments=list(map(b64, undone.get(name, ()))),
         )
         votes.append(vote)
     return votes

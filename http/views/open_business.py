@@ -26,6 +26,7 @@ class BusinessWarningView(msgspec.Struct, frozen=True, omit_defaults=True):
     `no_quorum`: the meeting's quorum is missing now. `lot`: an election leaves ties to the lot. `office_open`: its
     result would wait for the office in the earlier `vote`. `obstacle`: it cannot open. `partial_repeat`: a further
     round would leave out an office that waits for another, whereas annulling the vote repeats all of it.
+    `amendment_undone`: the motion was reworded for the amendment in `vote`, which was annulled and no longer stands.
     """
 
     code: WarningCode

@@ -1,6 +1,7 @@
-"""Finds the carried amendments that a motion's wording does not reflect. No amendment rewrites its motion itself."""
+"""Finds where a motion's wording disagrees with its amendments. No amendment rewrites its motion by itself."""
 
 from collections.abc import Mapping, Sequence
+from typing import NamedTuple
 
 from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.readable import EventFilter
@@ -15,39 +16,50 @@ from .decisions import decided
 _DRAFT_KINDS = frozenset(("ElectionDrafted", "ElectionAmended"))
 
 
-async def unapplied_amendments(
-    connection: Connection, private: PrivateReader, meeting: bytes
-) -> dict[bytes, list[bytes]]:
-    """Maps each motion to the carried amendments since whose opening its wording has not changed.
+class AmendmentMismatches(NamedTuple):
+    """Both map a motion to amendments. Those to an earlier attempt or round of it count too, and later ones do not.
 
-    Those to an earlier attempt or round of the motion count too. Those opened after it do not.
+    The `unapplied` were carried, but its wording has not changed since they were opened. For the `undone` it has
+    changed, but they were annulled, and no repeat of them is carried.
     """
+
+    unapplied: dict[bytes, list[bytes]]
+    undone: dict[bytes, list[bytes]]
+
+
+async def amendment_mismatches(connection: Connection, private: PrivateReader, meeting: bytes) -> AmendmentMismatches:
+    """Compares the wording of each motion with what it was when its amendments were opened."""
     votes = {vote.election: vote for vote in await queries.votes_of(connection, meeting)}
     motions = amendments_among(list(votes))
-    carried = [votes[amendment] for amendment in motions if await _is_carried(connection, votes[amendment])]
+    carried = [amendment for amendment in motions if await _is_carried(connection, votes[amendment])]
+    mismatches = AmendmentMismatches({}, {})
     if not carried:
-        return {}
+        return mismatches
+    annulled = await corrections.annulled(connection, carried)
     drafts = await _newest_drafts(connection, private, list(votes.values()))
     predecessors = {vote: bytes.fromhex(draft.first_round) for vote, draft in drafts.items() if draft.first_round}
     predecessors |= links_among(votes, "repeats")
-    unapplied: dict[bytes, list[bytes]] = {}
+    standing = {attempt for vote in carried if vote not in annulled for attempt in _attempts(vote, predecessors)}
     for motion in votes.values():
         attempts = _attempts(motion.election, predecessors)
         for amendment in carried:
-            opened_at = amendment.opened_at or 0
-            is_later = bool(motion.opened_at) and opened_at > (motion.opened_at or 0)
-            if motions[amendment.election] not in attempts or is_later:
+            is_later = 0 < (motion.opened_at or 0) < (votes[amendment].opened_at or 0)
+            if motions[amendment] not in attempts or is_later:
                 continue
-            earlier = await _draft_at(connection, private, attempts, opened_at)
-            if earlier.questions and _wording(earlier) == _wording(drafts[motion.election]):
-                unapplied.setdefault(motion.election, []).append(amendment.election)
-    return unapplied
+            # The motion may have been reworded for an attempt of this amendment that was annulled since.
+            *_, first_carried = (vote for vote in _attempts(amendment, predecessors) if vote in carried)
+            earlier = await _draft_at(connection, private, attempts, votes[first_carried].opened_at or 0)
+            is_same = _wording(earlier) == _wording(drafts[motion.election])
+            if earlier.questions and is_same and amendment not in annulled:
+                mismatches.unapplied.setdefault(motion.election, []).append(amendment)
+            elif earlier.questions and not is_same and amendment not in standing:
+                mismatches.undone.setdefault(motion.election, []).append(amendment)
+    return mismatches
 
 
 async def _is_carried(connection: Connection, amendment: ElectionRow) -> bool:
-    if not amendment.tally or await corrections.annulment(connection, amendment.election) is not None:
-        return False
-    standings = (await decided(connection, amendment.election)).questions(amendment.election)
+    """Tells whether its count carried it, even if that was annulled."""
+    standings = (await decided(connection, amendment.election)).questions(amendment.election) if amendment.tally else ()
     return any(standing.decision.verdict == "carried" for standing in standings)
 
 

@@ -24,7 +24,7 @@ from ..db.rows import Connection, select
 from ..elections import corrections, history, queries
 from ..elections.queries import ElectionRow
 from ..meetings import meetings
-from .amendments import unapplied_amendments
+from .amendments import amendment_mismatches
 from .decisions import decided, rulings_of
 from .result_notes import bases_of, silent_voters, standing_notices
 
@@ -101,7 +101,7 @@ async def _has_unapplied_amendment(
     motions = amendments_among(await queries.vote_ids(connection, row.meeting)).values()
     if {unb64(link.election) for decision in decisions for link in decision.rounds}.isdisjoint(motions):
         return False
-    unapplied = await unapplied_amendments(connection, private, row.meeting)
+    unapplied = (await amendment_mismatches(connection, private, row.meeting)).unapplied
     return any(unb64(decision.rounds[-1].election) in unapplied for decision in decisions)
 
 

@@ -190,6 +190,23 @@ async def test_a_carried_amendment_asks_for_a_new_wording_until_there_is_one(com
     assert await due(committee, meeting) == [("vote", repeat.id, None)]
 
 
+@pytest.mark.parametrize("is_carried_again", [False, True])
+async def test_a_wording_for_an_annulled_amendment_is_warned_of_unless_its_repeat_is_carried(
+    committee, is_carried_again
+):
+    meeting = await committee.meeting()
+    fee = await committee.add_vote(meeting, title="Fee", questions=[motion("That the fee be £120")])
+    amendment = await committee.add_vote(meeting, questions=[motion("Make it £105")], amends=fee.id)
+    await hold(amendment, 6)
+    await fee.patch(questions=[motion("That the fee be £105")])
+    await hold(await amendment.make("/annul", reason="Guests voted."), 6 if is_carried_again else 1)
+    [entry] = (await open_business(committee, meeting))["entries"]
+    warnings = [] if is_carried_again else [{"code": "amendment_undone", "vote": amendment.id}]
+    assert (entry["kind"], entry["warnings"]) == ("vote", warnings)
+    await fee.patch(questions=[motion("That the fee be £120")])
+    assert await due(committee, meeting) == [("reword" if is_carried_again else "vote", fee.id, None)]
+
+
 async def test_an_obstacle_comes_with_its_reason(committee):
     meeting = (await committee.ask("POST", "/meetings", {"title": "Meeting"}))["id"]
     vote = Vote(committee, (await committee.ask("POST", f"/meetings/{meeting}/votes", {"questions": [MOTION]}))["id"])
