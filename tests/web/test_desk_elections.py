@@ -97,7 +97,11 @@ async def test_the_desk_warns_of_a_lost_quorum_and_of_a_candidate_who_cannot_win
     async with console.at(room.desk) as sue:
         await expect(sue.page.locator(".now")).to_contain_text("That leaves 450, and the quorum is 501.")
         await expect(sue.page.locator(".now")).to_contain_text("no seat that Bo could win")
+        await expect(sue.page.locator(".now")).to_contain_text("not signed in on a phone: 2")
         await look(sue.page, "excluded-quorum")
+        await room.chair.set_quorum(400, "weight")
+        await sue.page.reload()
+        await expect(sue.page.locator(".now")).to_contain_text("without the excluded: 450 present, 400 needed.")
 
 
 @pytest.mark.parametrize(("by", "text"), [("heads", "No quorum yet"), ("weight", "No quorum yet: 1 of 10 shares")])

@@ -58,6 +58,8 @@ async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of
         await otto.get_by_label("Yes").check()
         await uta.get_by_label("Yes").check()
         await says(page, "Voted: 3 of 3")
+        await expect(page.locator(".now-warnings")).to_contain_text("Not every vote is secret")
+        await look(page, "all-have-voted")
         await until(both_are_noted)
         await page.evaluate("localStorage.clear()")  # As on a second device.
         await page.reload()
@@ -77,7 +79,7 @@ async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of
         await confirm(page, "Count hands")
         await page.get_by_role("textbox", name="No", exact=True).fill("2")
         await press(page, "Record the hands")
-        await says(page, "This makes 2 in all, but 3 are ticked off.")
+        await says(page, "This makes 2 in all, but 3 are entitled to raise a hand.")
         await look(page, "show-of-hands")
         await page.reload()
         await page.get_by_role("textbox", name="Yes", exact=True).fill("1")

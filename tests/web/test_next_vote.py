@@ -138,7 +138,9 @@ async def test_several_members_are_picked_by_their_surname_and_excluded(club, co
         for name in names[:2]:
             await page.get_by_label(name).check()
         await page.get_by_role("button", name="Exclude from this vote").click()
-        await expect(page.get_by_text("They are the board.")).to_have_count(2)
+        await expect(page.locator(".agenda .notice")).to_contain_text(["They are the board."])
+        await expect(page.get_by_role("button", name="Let them vote after all")).to_have_count(2)
+        await expect(page.locator(".agenda .notice")).to_have_count(1)
     preview = f"/api/elections/{b64(chair.meeting)}/mail/preview?kind=invitation"
     assert (
         "1. Discharge?\nFor the year 2026."

@@ -43,6 +43,7 @@ async def excluding_a_holder_names_the_giver_until_she_comes(chair, ids, desk, p
     await expect(phone.locator(".proxy-held")).to_contain_text("Gus is here and votes in person.")
     await expect(desk.locator(".now .notice.warn")).to_have_count(0)
     await press(desk, "Let them vote after all")
+    await expect(desk.locator(".now-warnings")).to_contain_text("Fewer than five can vote on a phone")
 
 
 async def the_chair_sees_both_counts_and_adds_the_halves(desk, tilda, theo):
@@ -56,7 +57,7 @@ async def the_chair_sees_both_counts_and_adds_the_halves(desk, tilda, theo):
     await expect(counts).to_contain_text("The counts differ.")
     await press(desk, "Use the sum")
     await press(desk, "Record the hands")
-    await says(desk, "This makes 64 in all, but 32 are ticked off.")
+    await says(desk, "This makes 64 in all, but 32 are entitled to raise a hand.")
     await send_count(tilda, Yes=16, No=0)
     await send_count(theo, Yes=14, No=2)
     await expect(counts.locator("td")).to_have_text(["14", "16", "30", "2", "0", "2"])

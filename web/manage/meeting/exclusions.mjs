@@ -65,17 +65,48 @@ export class Exclusions extends Component {
     const excluded = this.from(vote);
     const isExcluded = (/** @type {{id: string}} */ { id }) => excluded.some(({ member }) => member.id === id);
     const name = (/** @type {{id: string}} */ member) => nameIn(desk.codes.file, member);
-    /** @param {Schemas["ExclusionView"]} exclusion */
-    const line = ({ member, reason }) => {
-      const lift = () =>
-        desk.try(() => api.delete(`/api/elections/${vote}/exclusions/${member.id}`).then(() => this.load(this.#vote)));
-      const tool = desk.isObserver ? nothing : linkButton(t("agenda.exclude.lift"), lift);
-      return notice({ title: t("agenda.excluded", { name: name(member) }), text: html`${asWritten(reason)} ${tool}` });
-    };
     const lost = this.#proxies
       .filter(({ member, holder, present }) => isExcluded(holder) && !isExcluded(member) && !present)
       .map(({ member, holder }) => t("agenda.excluded.giver", { name: name(member), holder: name(holder) }));
-    return html`${excluded.map(line)} ${lost.map((text) => notice({ kind: "warn", text }))}`;
+    return html`${excluded.length ? this.#notice(vote) : nothing}
+      ${lost.length ? notice({ kind: "warn", text: lost.join(" ") }) : nothing}`;
+  }
+
+  /** Draws all exclusions from a vote as one notice, with each reason once. @param {string} vote */
+  #notice(vote) {
+    const excluded = this.from(vote);
+    const reasons = [...new Set(excluded.map(({ reason }) => reason))];
+    /** @param {string} reason */
+    const withNames = (reason) =>
+      `${this.#names(excluded.filter((exclusion) => exclusion.reason === reason))}: ${reason}`;
+    const figures = this.quorum.figures(vote);
+    const text = html`${asWritten(reasons.length > 1 ? reasons.map(withNames).join(" · ") : reasons[0])}
+      ${this.desk.isObserver ? nothing : this.#liftLinks(vote)} ${figures ? html`<br />${figures}` : nothing}`;
+    return notice({ title: t("agenda.excluded", { name: this.#names(excluded), count: excluded.length }), text });
+  }
+
+  /** @param {Schemas["ExclusionView"][]} exclusions */
+  #names(exclusions) {
+    return exclusions.map(({ member }) => nameIn(this.desk.codes.file, member)).join(", ");
+  }
+
+  /** @param {string} vote */
+  #liftLinks(vote) {
+    const excluded = this.from(vote);
+    const label = t("agenda.exclude.lift");
+    /** @param {Schemas["ExclusionView"]} exclusion */
+    const lifting = (exclusion) => () =>
+      this.desk.try(async () => {
+        await api.delete(`/api/elections/${vote}/exclusions/${exclusion.member.id}`);
+        await this.load(this.#vote);
+      });
+    if (excluded.length === 1) return linkButton(label, lifting(excluded[0]));
+    const links = excluded.map((exclusion, position) => {
+      const name = this.#names([exclusion]);
+      const link = linkButton(asWritten(name), lifting(exclusion), { name: `${label}: ${name}` });
+      return html`${position ? " · " : nothing}${link}`;
+    });
+    return html`<br />${label}: ${links}`;
   }
 
   /** @param {string} vote */
@@ -96,6 +127,7 @@ export class Exclusions extends Component {
       ${list.rows(this.#roll, row, (member) => chosen.includes(member))}
       ${chosen.length && list.query ? html`<p>${t("agenda.sign.excluded")} ${asWritten(chosen.map(nameOf).join(", "))}</p>` : nothing}
       ${form.field("reason", { label: t("agenda.exclude.why"), hint: t("agenda.exclude.why.hint"), maxlength: 1000 })}
+      ${desk.meeting?.quorum ? html`<p>${t("agenda.exclude.quorum")}</p>` : nothing}
       ${button(t("agenda.exclude.save"), { kind: "main", type: "submit", busy: desk.busy })}`;
     const exclude = form.view(content, ({ reason }) => {
       if (!chosen.length) return form.refuse("members", t("agenda.exclude.tick"));

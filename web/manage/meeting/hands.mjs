@@ -2,11 +2,13 @@
 // Raised hands and paper slips in the room. One tap ticks a member off and notes a hand's answer, and closing the vote
 // records all of them. Slips are counted after the close.
 
+import { CROWD } from "../../lib/anonymity.mjs";
 import { sortedById } from "../../lists/mixing.mjs";
 import { api, NoAnswer } from "../../ui/api.mjs";
 import { asWritten, button, choice, notice, progress } from "../../ui/components.mjs";
 import { linkButton, moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { named, someOf } from "../codes/names.mjs";
@@ -23,6 +25,7 @@ import { comparisonView, readReports, sendingView } from "./teller-counts.mjs";
 /**
  * @import { Schemas } from "#api"
  * @typedef {Schemas["PaperVoterView"]} Member
+ * @typedef {Schemas["ExclusionView"]} Exclusion
  * @typedef {"hand" | "slip" | "none"} Tap
  */
 
@@ -133,9 +136,29 @@ export class Hands {
     return this.#form?.votes.state.voters.length ?? 0;
   }
 
-  /** Before a vote opens. @param {Schemas["VoterView"][]} members All on the meeting's list. @param {boolean} hasSlips */
-  withoutPhone(members, hasSlips) {
-    const phoneless = members.filter(({ id }) => this.#withoutPhone.has(id));
+  /** Lists the members who are entitled in a vote, and have no phone for it. @param {Exclusion[]} exclusions */
+  #offline(exclusions) {
+    const excluded = new Set(exclusions.map(({ member }) => member.id));
+    return [...this.#withoutPhone].filter((id) => !excluded.has(id) && !excluded.has(this.#holders[id]));
+  }
+
+  /**
+   * Warns before a secret vote opens if enough are entitled to keep it secret, but too few of them have a phone.
+   * @param {number} entitled @param {Exclusion[]} exclusions
+   */
+  fewPhones(entitled, exclusions) {
+    const online = entitled - this.#offline(exclusions).length;
+    const isExposed = entitled >= CROWD && online > 0 && online < CROWD;
+    return isExposed ? notice({ kind: "warn", text: t("hands.few_phones") }) : nothing;
+  }
+
+  /**
+   * Names those in the room who have a vote to cast and no phone, before a vote opens. A holder stands for the absent.
+   * @param {Schemas["VoterView"][]} members All on the meeting's list. @param {boolean} hasSlips @param {Exclusion[]} exclusions
+   */
+  withoutPhone(members, hasSlips, exclusions) {
+    const inRoom = new Set(this.#offline(exclusions).map((id) => this.#holders[id] ?? id));
+    const phoneless = members.filter(({ id }) => inRoom.has(id));
     const text = html`${asWritten(someOf(phoneless, nameOf))}<br />${t(hasSlips ? "slips.without.text" : "hands.without.text")}`;
     return phoneless.length ? notice({ title: t("hands.without", { count: phoneless.length }), text }) : nothing;
   }
@@ -294,7 +317,8 @@ export class Hands {
     // For a box that has more or fewer slips than were ticked off.
     const list = html`<p class="hint">${t("hands.correct.hint")}</p>${this.#members(form, false)}`;
     const corrections = moreFields({ id: "correct-hands", label: t("hands.correct"), content: list });
-    return html`<div id="hands"><p>${t(isTeller ? "teller.lead" : `${kind}.enter.lead`)}</p>
+    const wording = form.votes.election.questions.map((question) => fullText(question.full_text));
+    return html`${wording}<div id="hands"><p>${t(isTeller ? "teller.lead" : `${kind}.enter.lead`)}</p>
       ${this.#lost.length ? notice({ kind: "warn", title: this.#lost.map(memberName).join(", "), text: t("hands.lost") }) : nothing}
       ${isTeller ? nothing : [comparisonView(form, this.#reports), this.#forAllOthers(form)]} ${form.view()}
       ${isTeller ? sendingView(form, this.#reports, controls) : nothing} ${desk.meeting?.code_file_lost_at ? nothing : corrections}</div>`;

@@ -1,6 +1,7 @@
 // @ts-check
 // The tab "Prepare": a meeting in the same few rows as the draft of an election.
 
+import { api } from "../../ui/api.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
@@ -27,13 +28,25 @@ import { seatsAndMethod } from "./votes.mjs";
 export class Screen extends Component {
   mail = new Report(this.desk);
   obstacles = new Obstacles(this.desk);
+  /** Whether the members have codes, and none of them an email address. */
+  #hasOnlyLetters = false;
 
   async load() {
     await Promise.all([
       readReaders(),
       this.#has("invite") && this.mail.load(),
       this.#isPlanning && this.obstacles.load(),
+      this.#has("letters") && this.#loadAddresses(),
     ]);
+  }
+
+  async #loadAddresses() {
+    const { mails, path } = this.desk;
+    this.#hasOnlyLetters = !mails || !(await api.get(`${path}/mail/forecast`)).mails;
+  }
+
+  get #canMail() {
+    return this.#has("invite") && !this.#hasOnlyLetters;
   }
 
   get #meeting() {
@@ -83,17 +96,18 @@ export class Screen extends Component {
   #rows() {
     const { desk } = this;
     /** @type {Row[]} */
-    const rows = [this.#nameRow(), this.#agendaRow(), ...this.#nominationRows(), votersRow(desk), this.#dateRow()];
+    const rows = [this.#nameRow(), this.#agendaRow(), ...this.#nominationRows(), votersRow(desk)];
+    const letters = { screen: "letters", label: t("stage.letters"), text: t("chair.letters"), action: t("chair.view") };
+    if (this.#hasOnlyLetters) rows.push(letters);
     const contests = this.#meeting.votes.flatMap(({ questions }) => questions);
     const readers = readersRow({ contact: desk.draft.contact, contests });
-    rows.push(this.#quorumRow(), this.#secrecyRow(), readers, documentsRow(desk));
-    if (this.#has("invite")) {
+    rows.push(this.#dateRow(), this.#quorumRow(), this.#secrecyRow(), readers, documentsRow(desk));
+    if (this.#canMail) {
       const count = this.#invitations;
       const text = count ? t("chair.invited", { count }) : t("chair.invited.not");
       rows.push({ screen: "invite", label: t("stage.invite"), text, action: t("chair.view") });
     }
-    if (this.#has("letters"))
-      rows.push({ screen: "letters", label: t("stage.letters"), text: t("chair.letters"), action: t("chair.view") });
+    if (this.#has("letters") && !this.#hasOnlyLetters) rows.push(letters);
     return rows;
   }
 
@@ -157,7 +171,7 @@ export class Screen extends Component {
 
   /** @param {Step[]} faults */
   #nextStep([fault]) {
-    const mayInvite = this.#has("invite") && !this.#invitations;
+    const mayInvite = this.#canMail && !this.#invitations;
     const mayPrint = this.#has("letters") && !this.#meeting.agenda?.letters_printed;
     const whenReady = (mayInvite && "invite") || (mayPrint && "letters") || "room";
     const label = t(fault ? "onward" : `chair.go.${whenReady}`);

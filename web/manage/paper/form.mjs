@@ -86,12 +86,15 @@ export class PaperForm {
   }
 
   /** @template T @param {Part} part @param {() => T} read @returns {T | null} */
-  #checked({ id }, read, quietly = false) {
+  #checked({ id, pile }, read, quietly = false) {
     try {
       return read();
     } catch (error) {
       if (!(error instanceof typing.Fault)) throw error;
-      if (!quietly) this.desk.refuse(`${id}-${error.cell}`, t(error.key, error.values));
+      // For a show of hands, nobody is ticked off by the chair.
+      const isHandSum = error.key === "paper.fault.sum" && this.desk.meeting && !pile.voters[0].slip;
+      const text = t(isHandSum ? "hands.fault.sum" : error.key, error.values);
+      if (!quietly) this.desk.refuse(`${id}-${error.cell}`, text);
       return null;
     }
   }

@@ -47,8 +47,10 @@ export class HeldVote {
     if (vote.status === "cancelled")
       return { body: notice({ text: t("chair.void.done") }), tools: annul, buttons: onward };
     const tag = { text: t("desk.state.count") };
-    if (awaitsHands(vote) && hands.isFor(vote))
-      return { tag, body: hands.entering(), tools: annul, buttons: hands.recordButton() };
+    if (awaitsHands(vote) && hands.isFor(vote)) {
+      const warnings = this.focus.open.meetingQuorum.running(vote);
+      return { tag, body: hands.entering(), warnings, tools: annul, buttons: hands.recordButton() };
+    }
     if (!results)
       return { tag, body: this.#uncounted(vote), tools: annul, buttons: this.steps.onward(vote.id, "plain") };
     return this.#counted(vote, results, annul);

@@ -5,9 +5,12 @@ import { progress } from "../../../ui/components.mjs";
 import { parts, t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { Withdrawals } from "../../dashboard/withdrawals.mjs";
+import { hasEverybodyVoted } from "../../next.mjs";
 import { hasQuorumRule, Quorums } from "../../roll/quorum.mjs";
+import { readSecrecy, secrecyNotice } from "../../secrecy.mjs";
 import { Closing, unfinishedNote } from "../closing.mjs";
 import { largeFigure } from "../room-side.mjs";
+import { VoteQuorum } from "../vote-quorum.mjs";
 import { ballotView } from "./ballot-facts.mjs";
 
 /** @import { Vote } from "../business.mjs" */
@@ -17,11 +20,17 @@ export class OpenVote {
   turnout = { id: "", cast: 0, issued: 0 };
   /** Those of the vote, if it has any of its own. @type {Quorums | null} */
   quorums = null;
+  /**
+   * What closing would expose, once all have voted. Until then the question before the close says it.
+   * @type {import("../../secrecy.mjs").Warning[]}
+   */
+  #exposed = [];
 
   /** @param {import("./focus.mjs").Focus} focus */
   constructor(focus) {
     const { desk, steps, hands } = focus;
     this.focus = focus;
+    this.meetingQuorum = new VoteQuorum(desk);
     this.closing = new Closing(desk, hands);
     this.withdrawals = new Withdrawals(
       desk,
@@ -34,8 +43,11 @@ export class OpenVote {
   async load(vote) {
     const isWatched = vote?.status === "open" && hasQuorumRule(vote);
     const quorums = isWatched ? new Quorums({ election: vote, path: `/api/elections/${vote.id}` }) : null;
-    await quorums?.load();
+    const { meeting, runningVote } = this.focus.steps.business;
+    await Promise.all([quorums?.load(), this.meetingQuorum.load(meeting.quorum ? runningVote?.id : undefined)]);
     this.quorums = quorums;
+    const isComplete = vote && hasEverybodyVoted(vote);
+    this.#exposed = isComplete && !this.focus.desk.isObserver ? await readSecrecy(vote, { after: "close" }) : [];
   }
 
   /** @param {Vote} vote @returns {import("./focus.mjs").Content} */
@@ -45,12 +57,13 @@ export class OpenVote {
     const cast = Math.max(vote.cast, told.cast);
     const issued = Math.max(vote.issued, told.issued);
     const voted = cast + hands.count;
+    const secrecy = voted >= vote.roll_size ? secrecyNotice(this.#exposed, { isOpened: false }) : nothing;
     const label = parts("chair.turnout", { cast: largeFigure(voted), count: vote.roll_size });
     return {
       tag: { text: t("chair.running"), kind: "good" },
       body: html`${ballotView(vote, { hasFacts: false })} ${progress({ label, value: voted, max: vote.roll_size })}
         ${this.quorums?.view()} ${hands.view(this.closing.button(vote, true))}`,
-      warnings: unfinishedNote(issued - cast),
+      warnings: [this.meetingQuorum.running(vote), unfinishedNote(issued - cast), secrecy],
       tools: [desk.meeting?.code_file_lost_at ? nothing : this.withdrawals.view(), annulling.view(vote, [])],
       buttons: desk.isObserver ? nothing : [this.closing.button(vote, false), this.closing.dialog],
     };
