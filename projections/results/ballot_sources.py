@@ -57,11 +57,7 @@ async def read_sources(
     is_erased, rows = bool(call and call.is_erased), [row]
     if row.meeting and (meeting := await queries.election(connection, host)):
         rows = [meeting, *await queries.votes_of(connection, host), row]
-    documents = await _documents(connection, private, rows)
-    annulled = await corrections.annulled(connection, [own.election for own in rows]) if row.meeting else set()
-    drafts = {
-        own.election: await _stored(connection, own, documents, is_erased, own.election in annulled) for own in rows
-    }
+    drafts = await _stored_drafts(connection, private, rows, is_erased=is_erased)
     is_earlier = await _has_earlier_rules(connection, private, row.meeting, call)
     call = None if is_erased else call
     text = await nominations.call_text(connection, private, call) if call else CallText([], "elected")
@@ -90,27 +86,41 @@ async def _has_earlier_rules(
     return False
 
 
-async def _documents(
-    connection: Connection, private: PrivateReader, rows: Sequence[ElectionRow]
+async def _sealed_drafts(
+    connection: Connection, private: PrivateReader, indexes: Sequence[int]
 ) -> dict[int, ElectionDraft]:
-    """Reads these elections' newest drafts, and those from which they were derived, by the index of their entries."""
+    """Reads the drafts in these entries. One that was erased is empty."""
+    sealed = {index: entry.private for index, entry in (await private.entries(connection, indexes)).items()}
+    return {index: decode_draft(sealed.get(index) or b"") for index in indexes}
 
-    async def read(indexes: Sequence[int]) -> dict[int, ElectionDraft]:
-        entries = await private.entries(connection, indexes)
-        sealed = {index: entry.private for index, entry in entries.items()}
-        return {index: decode_draft(sealed.get(index) or b"") for index in indexes}
 
-    documents = await read([row.draft_at or 0 for row in rows if not row.draft])
-    newest = [decode_draft(row.draft) if row.draft else documents[row.draft_at or 0] for row in rows]
-    return documents | await read([draft.derived_from for draft in newest if draft.derived_from])
+async def _stored_drafts(
+    connection: Connection, private: PrivateReader, rows: Sequence[ElectionRow], *, is_erased: bool
+) -> dict[bytes, StoredDraft]:
+    """Reads the drafts of all these elections with a few queries."""
+    sealed = await _sealed_drafts(connection, private, [row.draft_at or 0 for row in rows if not row.draft])
+    newest = {row.election: decode_draft(row.draft) if row.draft else sealed[row.draft_at or 0] for row in rows}
+    indexes = [draft.derived_from for draft in newest.values() if draft.derived_from]
+    originals = await _sealed_drafts(connection, private, indexes)
+    closed_votes = [row.election for row in rows if row.meeting and row.closed_at]
+    annulled = await corrections.annulled(connection, closed_votes) if closed_votes else set()
+    drafts = {}
+    for row in rows:
+        stored = await _stored(connection, row, newest[row.election], originals, is_erased=is_erased)
+        drafts[row.election] = stored._replace(is_annulled=row.election in annulled)
+    return drafts
 
 
 async def _stored(
-    connection: Connection, row: ElectionRow, documents: Mapping[int, ElectionDraft], is_erased: bool, is_annulled: bool
+    connection: Connection,
+    row: ElectionRow,
+    draft: ElectionDraft,
+    originals: Mapping[int, ElectionDraft],
+    *,
+    is_erased: bool,
 ) -> StoredDraft:
     """An opened draft gets its contests back, unless it is a draft again and its nominations are gone."""
     source = row.draft_at or 0
-    draft = decode_draft(row.draft) if row.draft else documents[source]
     opened = zip(draft.question_ids or (), draft.questions if row.eid else (), strict=False)
     printed = {
         key: name for ids, question in opened for key, name in zip(ids.candidates, question.options, strict=False)
@@ -123,13 +133,12 @@ async def _stored(
     }
     if draft.derived_from:
         source, draft = draft.derived_from, without_contests(draft)
-        earlier = documents[source]
+        earlier = originals[source]
         if earlier.contests and not (is_erased and earlier.takes_nominations and row.status is DRAFT and not fixed):
             draft = with_contests(draft, earlier.contests)
-    is_annulled &= bool(row.closed_at)
     others = await _other_rounds(connection, row.election) if rulings and draft.one_office else []
     return StoredDraft(
-        draft, row.draft_changes, row.status, source, printed, fixed, rulings, row.ruled_at or 0, is_annulled, others
+        draft, row.draft_changes, row.status, source, printed, fixed, rulings, row.ruled_at or 0, other_rounds=others
     )
 
 

@@ -3,6 +3,7 @@
 import dataclasses
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from functools import cached_property
 from typing import NamedTuple
 
 from msgspec import UNSET
@@ -90,12 +91,18 @@ class BallotSources:
     nominees: Sequence[tuple[n.Nomination, Nominee]]
     now_us: int
     has_earlier_rules: bool = False
+    # Checking one vote derives all the others, and each of those looks at all again.
+    _derived: dict[bytes, ElectionDraft] = dataclasses.field(default_factory=dict, init=False, compare=False)
 
     @property
     def links(self) -> list[ContestLink]:
         """The contest of each position."""
         earlier = [ContestLink(self.host, f"n{number}") for number in range(len(self.text.positions))]
         return self.text.contests or earlier
+
+    @cached_property
+    def _repeats(self) -> dict[bytes, bytes]:
+        return links_among(self.drafts, "repeats")
 
     def with_drafts(self, drafts: Mapping[bytes, ElectionDraft]) -> "BallotSources":
         changed = {election: self.drafts[election]._replace(draft=draft) for election, draft in drafts.items()}
@@ -142,7 +149,7 @@ class BallotSources:
 
     def follows_0_5(self, election: bytes) -> bool:
         """Whether that version's rules say who is unopposed in this vote. It made no repeat from contests."""
-        return self.has_earlier_rules and election not in links_among(self.drafts, "repeats")
+        return self.has_earlier_rules and election not in self._repeats
 
     def people(self) -> dict[str, str]:
         """In a meeting with one office each, the id of each name whose bearer a nomination or the organiser states."""
@@ -170,7 +177,7 @@ class BallotSources:
             return frozenset()
         spelled, links, order = self._names_in_meeting(), self.links, list(self.drafts)
         votes = self.other_offices(election)
-        repeats = links_among(self.drafts, "repeats")
+        repeats = self._repeats
         others = [own for row, own in self.nominees if own.is_accepted and links[row.position].election in votes]
         names = {spelled.get(nominee.person, nominee.name) for nominee in others}
         for place, (vote, stored) in enumerate(self.drafts.items()):
@@ -256,7 +263,10 @@ class BallotSources:
 
     def derived(self, election: bytes) -> ElectionDraft:
         """The draft with its contests, and the ballot that follows from them now."""
-        return with_contests(self.drafts[election].draft, self.contests(election), self.nominations(election))
+        if election not in self._derived:
+            draft = self.drafts[election].draft
+            self._derived[election] = with_contests(draft, self.contests(election), self.nominations(election))
+        return self._derived[election]
 
     def current(self, election: bytes) -> ElectionDraft:
         """The same, except that a draft which is fixed or was stored as questions stays as it is."""
