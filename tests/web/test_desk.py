@@ -14,7 +14,7 @@ from tests.support.coded import Coded
 from tests.support.drafting import Committee, Vote, contest, winners
 from tests.web.console import signed_in
 from tests.web.controls import choose_language
-from tests.web.desk import OUT_OF_SIGHT, TITLE, choose_item, move_on
+from tests.web.desk import OUT_OF_SIGHT, TITLE, choose_item, end_meeting, move_on
 from tests.web.shots import SIZES, SMALL, Pages, flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -180,6 +180,7 @@ async def test_a_vacant_seat_is_stated_and_its_only_nominee_faces_yes_and_no(tow
         await page.get_by_label("New candidates, one on each line").fill("Cy")
         await page.click(".now > footer .main")
         await expect(page.locator(".now-facts")).to_contain_text("Nobody is elected.")
+        await expect(page.locator("button.busy")).to_have_count(0)
         await page.get_by_role("button", name="Open the vote for").dispatch_event("click", {"detail": 2})
         assert await page.locator("button.busy").count() == 0, "the second click of a double click opens nothing"
         further_round = await open_next(page, committee, meeting)
@@ -243,3 +244,127 @@ async def test_dropping_an_item_undoes_its_declaration(town, console) -> None:
         await confirm(sue.page, "Drop this item")
         await expect(sue.page.locator(".room")).not_to_contain_text("Dee Zane")
     assert (await librarian.get())["status"] == "cancelled"
+
+
+async def test_the_agenda_drops_an_item_that_was_declared_or_ruled_on(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    offices = [contest("Librarian", "Dee", if_unopposed="elected"), contest("Clerk", "Cy", if_unopposed="elected")]
+    librarian, clerk = [await committee.add_vote(meeting, contests=[office]) for office in offices]
+    await librarian.post("/declare", version=(await librarian.get())["version"])
+    await clerk.post("/rulings", question=0, kind="accepted", candidates=["Cy"], reason="Gladly.")
+    async with console.at(f"{meeting}/agenda") as sue:
+        for title in ("Librarian", "Clerk"):
+            await press(sue.page, f"Drop: {title}")
+            await confirm(sue.page, "Drop")
+            await expect(sue.page.locator("ol.agenda")).not_to_contain_text(title)
+    assert [(await vote.get())["status"] for vote in (librarian, clerk)] == ["cancelled", "cancelled"]
+
+
+async def drafted_runoff(committee: Committee, meeting: str) -> tuple[Vote, Vote]:
+    """Returns a tied vote and the draft of its second round."""
+    first = await committee.add_vote(meeting, contests=[contest("Chair", "Ada", "Bo", rules={"ties": "decide"})])
+    await first.open()
+    await first.count({"Ada": 3, "Bo": 3})
+    return first, await first.make("/second-round")
+
+
+async def test_an_annulled_runoff_does_not_bring_back_who_withdrew(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    _, runoff = await drafted_runoff(committee, meeting)
+    await runoff.open()
+    await runoff.post("/withdraw", question=0, name="Ada")
+    await runoff.count({"Bo": 7})
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await page.click("#open-annul")
+        await says(page, "stand again: Ada", "there may be no repeat")
+        await page.fill("#annul-reason", "Guests voted.")
+        await press(page, "Annul and repeat")
+        await expect(page.locator("#annul-reason")).to_have_count(0)
+    assert (await runoff.results())["annulled"] == "Guests voted."
+    votes = (await committee.ask("GET", f"/meetings/{meeting}"))["votes"]
+    drafted = [question for vote in votes if vote["status"] == "draft" for question in vote["questions"]]
+    assert not any("Ada" in question["options"] for question in drafted)
+
+
+async def test_a_runoff_that_a_withdrawal_settles_is_discarded(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    first, runoff = await drafted_runoff(committee, meeting)
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await expect(page.locator("#items li").first).to_have_attribute("data-progress", "waiting")
+        await move_on(page, "Chair")
+        await press(page, "A candidate withdraws")
+        await expect(page.locator("dialog[open] h2")).to_have_text("A candidate withdraws")
+        await page.select_option("#ruling-who", "Ada")
+        await page.fill("#ruling-reason", "No time.")
+        await press(page, "Show what would change")
+        await press(page, "Record the ruling")
+        await expect(page.locator(".now > footer .main")).to_have_text("Discard this ballot")
+        await press(page, "Discard this ballot")
+        await says(page, "All done")
+    assert (await runoff.get())["status"] == "cancelled"
+    assert winners(await first.results()) == [["Bo"]]
+
+
+async def test_a_lone_candidate_is_elected_without_a_vote_unless_she_stands_twice(pages: Pages) -> None:
+    committee = await Committee.of(pages.town)
+    meeting = await committee.meeting(one_office=True)
+    await committee.add_vote(meeting, contests=[contest("Librarian", "Dee Zane", if_unopposed="yes_no")])
+    president = await committee.add_vote(meeting, contests=[contest("President", "Ada", if_unopposed="elected")])
+    await committee.add_vote(meeting, contests=[contest("Clerk", "Ada", "Bo", if_unopposed="yes_no")])
+    login = signed_in(pages.town.organiser_account)
+    async with pages.at(f"/manage/#{meeting}/room", script=login, viewport=LAPTOP) as page:
+        await expect(page.get_by_role("button", name="Elect without a vote")).to_be_in_viewport(ratio=1)
+        await page.click("#more")
+        await expect(page.locator(f'.room-actions a[href$="{meeting}/proxies"]')).to_be_visible()
+        await page.keyboard.press("Escape")
+        await press(page, "Elect without a vote")
+        await press(page, "Declare elected")
+        await expect(page.locator(".room-wall")).to_contain_text("Dee Zane")
+        await move_on(page, "President")
+        await says(page, "This ballot has no way to say No")
+        await press(page, "Make it a Yes/No vote")
+        await expect(page.locator(".now")).not_to_contain_text("This ballot has no way to say No")
+        await says(page, "whoever also stands for another office needs a vote: Ada.")
+        await expect(page.get_by_role("button", name="Elect without a vote")).to_have_count(0)
+    assert (await president.get())["questions"][0]["method"] == "motion"
+
+
+async def test_a_stale_desk_shows_new_business_before_it_ends_the_meeting(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await page.route("**/events", lambda route: route.abort())
+        await page.reload()
+        await says(page, "No vote is waiting", "No connection")
+        await press(page, "End the meeting")
+        await committee.add_vote(meeting, contests=[contest("Archivist", "Ben", if_unopposed="elected")])
+        await confirm(page, "End the meeting")
+        await says(page, "Something has changed meanwhile", "Archivist", "elected without being declared")
+        assert (await committee.ask("GET", f"/meetings/{meeting}"))["state"] == "running"
+        await end_meeting(page)
+        await says(page, "Print the minutes")
+
+
+async def test_the_desk_warns_of_a_wording_whose_amendment_was_annulled(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    dues = await committee.add_vote(meeting, **motion(DUES))
+    amendment = await committee.add_vote(meeting, amends=dues.id, **motion("Make it £105"))
+    await amendment.open()
+    await amendment.count(7)
+    await dues.patch(**motion(AMENDED))
+    repeat = await amendment.make("/annul", reason="Guests voted.")
+    await repeat.open()
+    await repeat.count(1)
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await move_on(page, "subscription")
+        await expect(page.locator(".now-warnings")).to_contain_text(re.compile(r"no longer stands\s*Make it £105"))
+        await press(page, "Change the wording")
+        await expect(page.locator("#amending")).to_contain_text("subscription")

@@ -42,7 +42,8 @@ async def test_a_phone_has_the_desks_numbers_and_tells_amendments_and_repeats_ap
             await look(phone, "agenda-with-a-repeat")
             await phone.reload()
     async with console.at(f"{meeting}/room") as sue:
-        await expect(sue.page.locator("#items li").last).to_have_text("2 Dues")
+        await expect(sue.page.locator("#items strong").last).to_have_text("Less")
+        await expect(sue.page.locator("#items li").nth(-3)).to_have_text("2 Dues")
 
 
 async def test_the_desk_names_who_declined_and_the_count_that_a_result_waits_for(town, console):

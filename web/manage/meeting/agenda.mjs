@@ -5,6 +5,7 @@ import { asWritten, button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { act } from "../codes/acts.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { WithoutVote } from "../result/without-vote.mjs";
@@ -102,8 +103,12 @@ export class Screen extends Component {
   #askToDrop({ id, title, is_vote: isVote }) {
     const { desk } = this;
     const path = isVote ? `/api/elections/${id}` : `${desk.meetingPath}/items/${id}`;
-    const onYes = () => desk.try(() => api.delete(path).finally(this.#reload));
-    const text = t(isVote ? "chair.drop.text" : "agenda.item.drop");
+    const vote = this.#vote({ id });
+    // What was declared or ruled on stays in the record, so it is cancelled and not deleted.
+    const isFinal = vote?.declared_at || this.withoutVote.results.get(id)?.rulings?.length;
+    const drop = () => (isFinal ? act(desk, "cancel", {}, vote) : api.delete(path));
+    const onYes = () => desk.try(() => drop().finally(this.#reload));
+    const text = isFinal ? t("desk.drop.text") : t(isVote ? "chair.drop.text" : "agenda.item.drop");
     confirmStep(desk, { title: t("chair.drop.of", { title }), text, yes: t("chair.drop"), onYes });
   }
 

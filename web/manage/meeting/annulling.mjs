@@ -69,6 +69,7 @@ export class Annulling {
       ${vote.status === "tallied" && !isNamed(vote) ? notice({ kind: "warn", text: t("secrecy.counted") }) : nothing}
       ${form.field("reason", { label: t("agenda.annul.reason"), hint: t("agenda.annul.reason.hint"), maxlength: 1000 })}
       ${gone.length ? reinstating : nothing}
+      ${gone.length && vote.first_round ? html`<p class="soft">${t("desk.annul.no_repeat")}</p>` : nothing}
       <p>${button(t("agenda.annul.yes"), { kind: "main", type: "submit", busy: desk.busy })}</p>`;
     const annul = form.view(content, async ({ reason, reinstate }) => {
       if (!reason.trim()) return form.refuse("reason", t("agenda.reason.missing"));
@@ -78,7 +79,7 @@ export class Annulling {
           reason,
           repeat: null,
           yes_no_if_alone: true,
-          ...(gone.length > 0 && reinstate && { reinstate }),
+          ...(gone.length > 0 && { reinstate }),
         };
         const repeat = await act(desk, "annul", fields, vote);
         this.onRepeat(repeat.id);

@@ -62,6 +62,11 @@ export class Business extends Component {
     return [...new Set(this.open.entries.map(subjectOf))];
   }
 
+  /** How many items and vacancies an ending would leave open. */
+  get openCount() {
+    return this.subjects.length + this.open.vacancies.length;
+  }
+
   /** The id of what the chair chose. Every opening ends her choice, and the desk then follows the room. */
   get focus() {
     const { lastVote, meeting } = this;
@@ -98,6 +103,12 @@ export class Business extends Component {
   /** @param {string} id */
   entriesOf(id) {
     return this.open.entries.filter((entry) => subjectOf(entry) === id);
+  }
+
+  /** Returns the id of a vote's first round. @param {string} id @returns {string} */
+  firstRoundOf(id) {
+    const earlier = this.vote(id)?.first_round;
+    return earlier ? this.firstRoundOf(earlier) : id;
   }
 
   /** @param {string} id */

@@ -78,7 +78,8 @@ export class Screen extends Component {
     if (name === "vote") this.#vote = fields;
     this.#readsAll ||= !NUMBERS.includes(name);
     const hasOtherHands = name === "turnout" && fields.on_paper !== this.focus.hands.count;
-    if (name !== "turnout" || this.focus.open.quorums || hasOtherHands) this.#follower.catchUp();
+    const isComplete = name === "turnout" && fields.cast + fields.on_paper >= this.business.lastVote?.roll_size;
+    if (name !== "turnout" || this.focus.open.quorums || hasOtherHands || isComplete) this.#follower.catchUp();
     if (name !== "turnout") return;
     this.focus.open.turnout = fields;
     this.desk.page.update();
@@ -218,9 +219,10 @@ export class Screen extends Component {
 
   /** @param {boolean} mayAdd */
   #menu(mayAdd) {
-    const { tellers, addresses } = this;
+    const { desk, tellers, addresses } = this;
     const items = [
       mayAdd && { label: t("chair.floor.election"), onClick: this.focus.editing.elect },
+      (!desk.isObserver || desk.election.proxies) && { label: t("stage.proxies"), href: desk.addressOf("proxies") },
       tellers.dialog.menuItem(tellers.label),
       addresses.menuItem(t("chair.addresses")),
       this.#mayReportLostFile && { label: t("chair.lost"), onClick: () => ask("chair.lost") },

@@ -10,7 +10,10 @@ import { html, nothing } from "../../ui/page.mjs";
 import { stateOfItem } from "./item-state.mjs";
 import { itemsOf } from "./items.mjs";
 
-/** @import { Business } from "./business.mjs" */
+/**
+ * @import { Business } from "./business.mjs"
+ * @import { Item } from "./items.mjs"
+ */
 
 const NEEDS_ATTENTION = ["count", "ruling", "further_round", "repeat", "reword"];
 const MARKS = { due: icon("warning"), done: icon("check"), waiting: nothing, void: nothing };
@@ -21,18 +24,31 @@ function progressOf(business, id) {
   const vote = business.vote(id);
   if (entries.some(({ kind }) => NEEDS_ATTENTION.includes(kind)) || business.vacanciesOf(id).length) return "due";
   if (entries.length) return "waiting";
-  return vote && (annulment(vote) || vote.status === "cancelled") ? "void" : "done";
+  if (vote && (annulment(vote) || vote.status === "cancelled")) return "void";
+  const hasOpenRound = business.open.entries.some(({ item }) => item === business.firstRoundOf(id));
+  return hasOpenRound ? "waiting" : "done";
+}
+
+/** Puts each amendment below its motion, as in the minutes. @param {Item[]} items */
+function belowTheirMotions(items) {
+  const ids = new Set(items.map(({ id }) => id));
+  /** @param {Item} motion @returns {Item[]} */
+  const withAmendments = (motion) => [
+    motion,
+    ...items.filter(({ amends }) => amends === motion.id).flatMap(withAmendments),
+  ];
+  return items.filter(({ amends }) => !ids.has(amends ?? "")).flatMap(withAmendments);
 }
 
 /** @param {Business} business @param {(id: string) => unknown} onChoose */
 export function runningOrder(business, onChoose) {
-  const { focus, subjects } = business;
+  const { focus, openCount: count } = business;
   // A further round stands with its first, as an amendment does with its motion.
   const placed = itemsOf(business.desk).map((item) => ({
     ...item,
     amends: item.amends ?? business.vote(item.id)?.first_round,
   }));
-  /** @param {import("./items.mjs").Item} item */
+  /** @param {Item} item */
   const line = ({ id, number, title }) => {
     const progress = progressOf(business, id);
     const state = stateOfItem(business, id);
@@ -48,6 +64,6 @@ export function runningOrder(business, onChoose) {
     </li>`;
   };
   return html`<div class="split"><h2>${t("stage.agenda")}</h2>
-      <span class="soft">${t(subjects.length ? "desk.open" : "desk.open.none", { count: subjects.length })}</span></div>
-    <ol class="items" id="items">${inNumberedOrder(placed).map(line)}</ol>`;
+      <span class="soft">${t(count ? "desk.open" : "desk.open.none", { count })}</span></div>
+    <ol class="items" id="items">${belowTheirMotions(inNumberedOrder(placed)).map(line)}</ol>`;
 }

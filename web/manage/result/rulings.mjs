@@ -95,7 +95,8 @@ export class Rulings {
       this.open();
       document.getElementById("ruling-who")?.focus();
     };
-    return html`<div id="rulings-place" @withdrawal=${withdraw}>${this.dialog.view(item.label, () => this.#content(results))}</div>`;
+    const title = ["withdrew", "conceded"].includes(this.#entry.values.kind) ? t("round.withdraw") : item.label;
+    return html`<div id="rulings-place" @withdrawal=${withdraw}>${this.dialog.view(title, () => this.#content(results))}</div>`;
   }
 
   /** Drops what was typed or previewed for another election or decision. @param {Results} results @param {{id: string}} election */

@@ -32,6 +32,11 @@ export class MeetingVoteReview extends Component {
     }
   }
 
+  /** Returns the vote's draft and its review, once they are loaded. @param {Election} vote */
+  findingsFor(vote) {
+    return this.#found?.edit.election.id === vote.id ? this.#found : null;
+  }
+
   /** The near match that the chair has to decide before the vote opens. @param {Election} vote */
   nearMatchIn(vote) {
     return this.#found?.edit.election.id === vote.id ? openNearMatch(vote, this.#found.review) : undefined;

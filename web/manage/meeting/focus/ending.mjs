@@ -37,7 +37,7 @@ export function endingCard(steps) {
   const first = meeting.adjourned_at ? steps.resume() : onward;
   return {
     labels: [t(meeting.adjourned_at ? "meeting.adjourned" : "desk.ending.before")],
-    title: t(isDone ? "desk.ending.done" : "desk.ending.open", { count: subjects.length }),
+    title: t(isDone ? "desk.ending.done" : "desk.ending.open", { count: business.openCount }),
     body: html`<ul class="left-open">${entries}${vacancies}</ul>
       <p class="soft">${t(isDone ? "desk.ending.done.text" : "desk.ending.text")}</p>`,
     warnings: [

@@ -79,7 +79,7 @@ export class Focus {
     const vote = business.vote(id);
     const motion = business.item(amends);
     const kind = vote
-      ? t(hasCandidates(vote) || isAllUnopposed(vote) ? "desk.election" : "desk.motion")
+      ? t(hasCandidates(vote) || !vote.questions.length ? "desk.election" : "desk.motion")
       : t("agenda.item.plain");
     return [
       numberOfItem(business, id),

@@ -6,11 +6,16 @@ import { asWritten, button, notice } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { parts, t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
+import { Stopped } from "../../codes/prompt.mjs";
 import { ENDING } from "../business.mjs";
 import { showForDebate } from "../items.mjs";
 import { putFirst, waiting } from "../votes.mjs";
 
 /** @import { Kind } from "../controls.mjs" */
+
+/** Sums up what an ending would leave open. Warnings are left out, because they change with the attendance. @param {import("../business.mjs").OpenBusiness} open */
+const outlineOf = ({ entries, vacancies }) =>
+  JSON.stringify([entries.map(({ kind, item, vote, question }) => [kind, item, vote, question]), vacancies]);
 
 export class Steps {
   /**
@@ -59,9 +64,19 @@ export class Steps {
 
   /** Draws the button that ends the meeting, which asks first. @param {Kind} kind */
   end(kind) {
-    const count = this.business.subjects.length;
+    const { open, openCount: count } = this.business;
     const text = html`<p>${t("chair.end.text")} ${count ? t("chair.end.left", { count }) : nothing}</p>`;
-    return this.controls.confirmed("chair.end", text, this.post("end"), kind);
+    return this.controls.confirmed("chair.end", text, () => this.#endIfUnchanged(open), kind);
+  }
+
+  /** The end elects unopposed officers, so the chair must have seen them all. @param {import("../business.mjs").OpenBusiness} shown */
+  async #endIfUnchanged(shown) {
+    const current = await api.get(`${this.desk.meetingPath}/open-business?consistency=linearizable`);
+    if (outlineOf(current) === outlineOf(shown)) return this.post("end")();
+    await this.controls.refresh();
+    if (this.business.meeting.state === "ended") return;
+    this.business.choose(ENDING);
+    throw new Stopped(t("desk.ending.changed"));
   }
 
   resume() {

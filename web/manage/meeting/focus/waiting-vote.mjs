@@ -21,7 +21,8 @@ import { hasCandidates } from "../votes.mjs";
 import { ballotView } from "./ballot-facts.mjs";
 import { Rewording } from "./rewording.mjs";
 import { TieRule } from "./tie-rule.mjs";
-import { lotNotice, obstaclesIn, openOfficeNotices } from "./warnings.mjs";
+import { lotNotice, obstaclesIn, openOfficeNotices, undoneAmendmentsNotice } from "./warnings.mjs";
+import { withoutRivals } from "./without-rivals.mjs";
 
 /**
  * @import { Entry, Vote } from "../business.mjs"
@@ -82,23 +83,26 @@ export class WaitingVote {
     const reword = entries.find(({ kind }) => kind === "reword");
     const tag = { text: t("desk.tag.waiting") };
     const amending = this.focus.amendLink(vote);
+    const undone = undoneAmendmentsNotice(steps, entries, () => this.focus.editing.amend(vote));
     if (reword && this.rewording.isAsked(vote, reword))
-      return { tag, tools: [steps.showing(vote.id), amending], ...this.rewording.card(vote, reword) };
+      return { tag, warnings: undone, tools: [steps.showing(vote.id), amending], ...this.rewording.card(vote, reword) };
     const body = [this.#annulled(vote), ballotView(vote, { hasFacts: true })];
     if (steps.business.runningVote)
       return { tag, body, warnings: steps.runningNotice(), tools: amending, buttons: steps.onward(vote.id) };
     if (this.#loaded !== vote.id || !entries.length) return { tag, body };
     const outdated = vote.first_round && obstaclesIn(entries).find(({ cause }) => cause);
     if (outdated) return { tag, body, tools: amending, ...this.#outdatedRound(vote, outdated) };
-    const withoutPhone = this.focus.hands.withoutPhone(this.focus.members.roll, !isNamed(vote));
+    const exclusions = this.exclusions.from(vote.id);
+    const withoutPhone = this.focus.hands.withoutPhone(this.focus.members.roll, !isNamed(vote), exclusions);
     const slips = withoutPhone === nothing || isNamed(vote) ? nothing : this.#printSlips(vote);
     const tools = [steps.showing(vote.id), amending, this.tieRule.view(vote), this.exclusions.form(vote)];
+    const { action, reason } = withoutRivals(steps, this.#review?.findingsFor(vote));
     return {
       tag,
       body: [body, withoutPhone],
-      warnings: [reword ? this.rewording.keptNotice(reword) : nothing, this.#warnings(vote, entries)],
+      warnings: [undone, reword ? this.rewording.keptNotice(reword) : nothing, reason, this.#warnings(vote, entries)],
       tools: desk.isObserver ? nothing : [tools, slips, this.#withdrawal(vote)],
-      buttons: this.#buttons(vote, entries),
+      buttons: [this.#buttons(vote, entries), action],
     };
   }
 
@@ -114,6 +118,7 @@ export class WaitingVote {
   #warnings(vote, entries) {
     const { steps } = this;
     const { present } = steps.business.meeting.presence;
+    const entitled = this.exclusions.quorum.presence(vote.id)?.present ?? 0;
     const obstacles = obstaclesIn(entries).filter(({ refusal }) => !SAID_OTHERWISE.includes(refusal));
     return html`${obstacles.map((obstacle) => this.obstacles.notice(obstacle, vote))}
       ${this.#round ? roundChangeNotices(this.#round) : nothing}
@@ -121,6 +126,7 @@ export class WaitingVote {
       ${openOfficeNotices(steps, entries)} ${lotNotice(entries)}
       ${vote.first_round || !hasCandidates(vote) ? nothing : this.#review?.view(vote, steps.controls.refresh)}
       ${this.#keys(vote)} ${this.exclusions.notices(vote)} ${this.focus.members.warnings()}
+      ${isNamed(vote) ? nothing : this.focus.hands.fewPhones(entitled, this.exclusions.from(vote.id))}
       ${present ? this.classes.secrecy({ present: true, vote }) : nothing}`;
   }
 
@@ -164,17 +170,26 @@ export class WaitingVote {
   #outdatedRound(round, obstacle) {
     const { business, controls } = this.steps;
     const earlier = round.first_round ?? "";
-    const prepare = async () => {
+    const isNeeded = obstacle.cause !== "round_not_due";
+    const discard = async () => {
       await act(this.desk, "cancel", {}, round);
       business.choose(earlier);
+    };
+    const prepare = async () => {
+      await discard();
       await controls.refresh();
       if (business.entriesOf(earlier).some(({ kind }) => kind !== "ruling")) await this.focus.held.addRound(earlier);
     };
     const results = business.results.get(earlier);
-    const reason = notice({ kind: "warn", title: causeText(obstacle) || obstacle.detail, text: t("desk.round.lost") });
+    const cause = causeText(obstacle) || obstacle.detail;
+    const reason = notice(isNeeded ? { kind: "warn", title: cause, text: t("desk.round.lost") } : { text: cause });
     return {
       warnings: [results ? this.focus.rulings.status(results) : nothing, reason],
-      buttons: controls.button(t("chair.round.again"), prepare, "main"),
+      buttons: controls.button(
+        t(isNeeded ? "chair.round.again" : "desk.round.discard"),
+        isNeeded ? prepare : discard,
+        "main",
+      ),
     };
   }
 

@@ -1,7 +1,7 @@
 // @ts-check
 // Words the warnings that the nodes attach to open business.
 
-import { notice } from "../../../ui/components.mjs";
+import { asWritten, notice } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
@@ -26,6 +26,15 @@ export const lotNotice = (entries) =>
 export function quorumNotice({ desk }, entries) {
   const text = t(desk.election.needs_quorum ? "chair.inquorate.binding" : "chair.inquorate");
   return warningsOf(entries, "no_quorum").length ? notice({ kind: "warn", text }) : nothing;
+}
+
+/** Quotes the annulled amendments for which a motion was reworded. @param {Steps} steps @param {Entry[]} entries @param {() => unknown} onReword */
+export function undoneAmendmentsNotice({ business, desk }, entries, onReword) {
+  const amendments = warningsOf(entries, "amendment_undone").flatMap(({ vote }) => business.vote(vote) ?? []);
+  if (!amendments.length) return nothing;
+  const quotes = amendments.map(({ title, questions }) => html`${asWritten(questions[0]?.text || title)}<br />`);
+  const link = desk.isObserver ? nothing : linkButton(t("desk.undone.reword"), onReword);
+  return notice({ kind: "warn", title: t("desk.undone"), text: html`${quotes}${link}` });
 }
 
 /** Names each earlier vote whose office is still open, and leads to it. @param {Steps} steps @param {Entry[]} entries */
