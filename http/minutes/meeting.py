@@ -102,11 +102,16 @@ class MeetingSheet(MinutesSheet):
             if entry.kind not in ("discuss", "declare") and entry.item in self._items:
                 matters.setdefault((entry.vote, entry.question), entry)
         for entry in matters.values():
-            kind = entry.kind
-            if kind in ("vote", "reword"):
+            kind: str = entry.kind
+            if kind in ("vote", "reword") and self._is_repeat(entry.vote or ""):
+                kind = "unheld_repeat"
+            elif kind in ("vote", "reword"):
                 kind = "vote" if entry.vote == entry.item else "further_round"
             text = self.words(f"minutes.open.{kind}")
             yield TextBlock(self.words("minutes.open.item", subject=self._subject_of(entry), text=text))
+
+    def _is_repeat(self, name: str) -> bool:
+        return self._business.repeats.get(name) in self._held
 
     def _subject_of(self, entry: BusinessEntry) -> str:
         """Returns the item's heading, with the question if its ballot had several."""
@@ -151,7 +156,9 @@ class MeetingSheet(MinutesSheet):
                 yield [label, self._items[name].title, self._why_not_held(name)]
 
     def _why_not_held(self, name: str) -> str:
-        return self.words("minutes.dropped" if name in self._meeting.dropped else "minutes.unheld")
+        if name in self._meeting.dropped:
+            return self.words("minutes.dropped")
+        return self.words("minutes.open.unheld_repeat" if self._is_repeat(name) else "minutes.unheld")
 
     def _facts(self) -> FactsBlock:
         words, meeting, view = self.words, self._meeting, self._meeting.view

@@ -123,6 +123,8 @@ async def debate_event(services: Services, connection: Connection, meeting: Meet
         return DebateEvent()
     draft = await services.draft(connection, vote)
     elected = await _declared_officers(services, connection, vote) if vote.declared_us else []
+    if vote.declared_us and not elected:  # All of them have declined, which does not reopen the debate.
+        return DebateEvent()
     motion = await motion_title(services, connection, await queries.vote_ids(connection, meeting.election), item.id)
     return DebateEvent(B64(item.id), draft.title, draft.description, draft.questions, elected, motion)
 

@@ -83,6 +83,9 @@ async def test_the_minutes_name_who_was_declared_elected_and_what_stayed_open(co
     await committee.add_vote(meeting, questions=[MOTION])
     await hold(officers, {"Colin": 3, "Priya": 3}, {"Bo": 4, "Cy": 2, "Di": 1})
     await chair.post("/declare")
+    dues = await committee.add_vote(meeting, questions=[motion("Raise the dues")])
+    await hold(dues, 7)
+    await dues.make("/annul", reason="Guests voted.")
     assert "Left open" not in await minutes_of(committee, meeting)
     await committee.ask("POST", f"/meetings/{meeting}/end", {})
     minutes = await minutes_of(committee, meeting)
@@ -92,8 +95,10 @@ async def test_the_minutes_name_who_was_declared_elected_and_what_stayed_open(co
     assert [line for line in left_open.splitlines() if ": " in line] == [
         "1. Officers (Secretary): The tie was not settled.",
         "1. Officers (Treasurer): A further round was due, but was not held.",
+        "Raise the dues: A vote on it did not count, and its repeat was not held.",
         "That the accounts be approved: It was not put to the vote.",
     ]
+    assert "for example by another vote or a casting vote." in minutes
 
 
 @pytest.mark.parametrize("is_declared", [False, True])

@@ -1,6 +1,7 @@
 """Phones and the projector tell the room of amendments, shows of hands, declared officers and lone candidates."""
 
 import os
+import re
 
 import pytest
 from playwright.async_api import expect
@@ -52,18 +53,46 @@ async def a_lone_candidate_gets_yes_and_no(committee, meeting, screens):
     await all_say(screens, "lone-elected", "Bo is elected.", "Yes (Bo)")
 
 
+async def a_repeat_is_held_without_an_excluded_member(committee, meeting, screens):
+    phone, wall = screens["phone"].locator("main"), screens["wall"].locator("main")
+    first = await committee.add_vote(meeting, contests=[contest("Board", "Di", "Flo", "Gus", rules={"seats": 2})])
+    await first.open()
+    await all_say(screens, "seats", "Seats to fill: 2.")
+    member = (await first.voter_ids())[0]
+    repeat = await first.make("/annul", reason="Guests voted.")
+    await committee.ask("PUT", f"/elections/{repeat.id}/exclusions/{member}", {"reason": "Auditor"})
+    await repeat.post("/open", by_hand=True)
+    await expect(phone).to_contain_text("You may not vote")
+    await expect(wall).to_contain_text("Raise your hand")
+    await all_say(screens, "repeat", "Repeated vote")
+    await expect(phone).not_to_contain_text("Raise your hand")
+    sentence, door = [await wall.locator(part).bounding_box() for part in (".foot p", ".door")]
+    assert sentence["x"] + sentence["width"] <= door["x"]
+    await count_hands(repeat, {weight: [[0, 1]] for weight in WEIGHTS[1:]})
+    for name in ("Di", "Flo"):
+        await repeat.post("/rulings", kind="accepted", candidates=[name], reason="In the hall.")
+    for screen in (phone, wall):
+        await expect(screen.get_by_text("Accepted the election")).to_have_text([re.compile("Di and Flo|Flo and Di")])
+
+
 async def test_the_room_is_told_what_is_going_on(pages):
     committee = await Committee.of(pages.town)
     meeting = await committee.meeting(audience="everyone")
     async with (
         pages.at(f"/meeting/#{meeting}", "phone", script=signed_in(committee.voters[0], "none")) as phone,
-        pages.at(f"/meeting/screen/#{meeting}") as wall,
+        pages.at(f"/meeting/screen/#{meeting}", viewport={"width": 1366, "height": 768}) as wall,
     ):
         screens = {"phone": phone, "wall": wall}
         await an_amendment_is_carried_by_show_of_hands(committee, meeting, screens)
         await a_lone_candidate_gets_yes_and_no(committee, meeting, screens)
+        await a_repeat_is_held_without_an_excluded_member(committee, meeting, screens)
         auditors = contest("Auditors", "Ada", "Eve", unopposed=True, rules={"seats": 2})
-        await (await committee.add_vote(meeting, contests=[auditors])).post("/declare")
+        item = await committee.add_vote(meeting, contests=[auditors])
+        await item.post("/declare")
         await all_say(screens, "declared", "Auditors", "Elected unopposed, without a vote: Ada and Eve.")
         assert await flaws(phone) == await flaws(wall) == []
+        for name in ("Ada", "Eve"):
+            await item.post("/rulings", kind="declined", candidates=[name], reason="In the hall.")
+        for page in screens.values():
+            await expect(page.locator(".debated")).to_have_count(0)
     await committee.ask("POST", f"/meetings/{meeting}/end", {})

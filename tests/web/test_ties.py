@@ -64,7 +64,7 @@ def test_the_review_says_what_a_tie_does_under_every_question():
         (question("plurality"), "The computer draws lots among those who are level."),
         (question("irv"), "also for who drops out."),
         (question("plurality", ties="decide"), "You settle it after the count"),
-        (question("plurality", ties="open"), "you hold a second ballot."),
+        (question("plurality", ties="open"), "you hold another ballot."),
         (question("motion"), "The motion fails."),
         (question("motion", needs=">=1/2"), "The motion fails."),
         (question("motion", ties="decide"), "casting vote"),

@@ -53,7 +53,7 @@ export function announcements(seat) {
   return [
     state === "running" ? members.map(attendance).join(". ") : t(`meeting.${state}`),
     debateAnnouncement(known.debate),
-    voteAnnouncement(round?.vote, round?.definition?.questions, known.turnout),
+    round?.isOnlookerOfHands ? "" : voteAnnouncement(round?.vote, round?.definition?.questions, known.turnout),
     recorded && !isVoid(round?.vote) ? t("vote.recorded") + ballots : "",
     round?.lostProxies.map((member) => round.lostProxy(member)).join(" ") ?? "",
   ];

@@ -18,7 +18,10 @@ export const askedView = (question) => html`
   <h2><bdi>${question.text}</bdi></h2>
   ${fullText(question.fullText ?? question.full_text)}
   ${traitsOf(question.method).isMotion ? nothing : html`<ul class="options">${worded(question).options.map((/** @type {string} */ name) => html`<li>${asWritten(name)}</li>`)}</ul>`}
-  <p class="hint">${conditions(question, true)}</p>`;
+  <p class="hint">${seatsSentence(question)} ${conditions(question, true)}</p>`;
+
+/** One seat goes without saying, as on the ballot. @param {Schemas["Question"]} question */
+const seatsSentence = ({ rules }) => (Number(rules?.seats) > 1 ? t("vote.seats", { count: Number(rules?.seats) }) : "");
 
 /** Whether a vote's title only repeats its first question. @param {string} title @param {{text: string}[]} questions */
 export const isTitledByQuestion = (title, [first]) => first?.text.startsWith(title.replace(/…$/, ""));
@@ -26,6 +29,10 @@ export const isTitledByQuestion = (title, [first]) => first?.text.startsWith(tit
 /** Says that a vote is an amendment. @param {string | undefined} title That of its motion. */
 export const amendsView = (title) =>
   title ? html`<p class="soft amends">${parts("meeting.amends", { title: asWritten(title) })}</p>` : nothing;
+
+/** Says what a vote's own words do not: that it is a repeat, or an amendment. @param {{repeats?: string | null, motion?: string}} vote */
+export const backgroundView = ({ repeats, motion }) =>
+  html`${repeats ? html`<p><span class="tag">${t("meeting.repeat")}</span></p>` : nothing}${amendsView(motion)}`;
 
 /** @param {string[]} names */
 export const electedSentence = (names) => t("vote.unopposed", { names: new Intl.ListFormat(locale()).format(names) });

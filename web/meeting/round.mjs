@@ -13,6 +13,7 @@ import { t } from "../ui/i18n.mjs";
 import { oneAtATime, pauseMs } from "../ui/live.mjs";
 import { mayPass, online } from "../vote/paper.mjs";
 import { Slip } from "./slip.mjs";
+import { isVoid } from "./state.mjs";
 
 /** @import { SchemeVoting } from "../schemes/interface.mjs" */
 
@@ -64,6 +65,11 @@ export class Round {
 
   get isUndecided() {
     return !["tallied", "cancelled"].includes(this.vote.status);
+  }
+
+  /** Whether hands are being counted in a vote in which this login has no part. */
+  get isOnlookerOfHands() {
+    return Boolean(this.vote.show_of_hands) && this.isUndecided && !isVoid(this.vote) && !this.slips.length;
   }
 
   /** The ballot on the screen, if any. */

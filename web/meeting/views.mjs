@@ -7,7 +7,7 @@ import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { codeEnding, nameOf, SCREENS, voteOf } from "../vote/protocol.mjs";
 import { way } from "../vote/screens.mjs";
-import { amendsView, debateView } from "./debate.mjs";
+import { amendsView, backgroundView, debateView } from "./debate.mjs";
 import { inNumberedOrder } from "./order.mjs";
 import { isAllByHand, isVoid, phaseOf, progressOf, stateNotice } from "./state.mjs";
 import { verdictView } from "./verdict.mjs";
@@ -54,14 +54,10 @@ function ballot(slip) {
   return html`
     ${saysWhose ? html`<p class="member whose" role="status"><strong>${whose(slip)}</strong><bdi>${place}</bdi></p>` : nothing}
     ${round.seat.letter?.code ? html`<p class="code-ending">${codeEnding(round.seat.letter)}</p>` : nothing}
-    ${screen === "sending" ? nothing : background(round.vote)} ${screen === "review" ? instructions : nothing}
+    ${screen === "sending" ? nothing : backgroundView(round.vote)} ${screen === "review" ? instructions : nothing}
     <div>${screen === "sending" ? sending : SCREENS[screen](slip, { stays: true })}</div>
     ${screen === "choose" ? html`<div class="below">${instructions}</div>` : nothing}`;
 }
-
-/** What a ballot's own words do not say. @param {any} vote Its event. */
-const background = ({ repeats, motion }) =>
-  html`${repeats ? html`<p><span class="tag">${t("meeting.repeat")}</span></p>` : nothing}${amendsView(motion)}`;
 
 /**
  * Tells a vote from its repeat, which has the same title.
@@ -161,13 +157,13 @@ function lastVote(round) {
         : nothing;
     return notice({ title: t("meeting.excluded"), text: html`${name}${asWritten(reason)}` });
   };
-  const progress = progressOf(vote, seat.known.turnout);
+  const progress = round.isOnlookerOfHands ? nothing : progressOf(vote, seat.known.turnout);
   const isByHand = !round.isOpen && isAllByHand(vote, seat.known.turnout);
   const isHandDue = vote.show_of_hands && slips.some(({ own }) => isByHand || own.on_paper);
   const state =
     vote.status === "tallied" && round.definition
       ? outcome(seat, seat.held.get(round.id))
-      : html`<section class="card">${amendsView(vote.motion)}<h2><bdi>${vote.title}</bdi></h2>${isHandDue ? notice({ kind: "warn", title: progress }) : html`<p>${progress}</p>`}</section>`;
+      : html`<section class="card">${backgroundView(vote)}<h2><bdi>${vote.title}</bdi></h2>${isHandDue ? notice({ kind: "warn", title: progress }) : html`<p>${progress}</p>`}</section>`;
   if (isVoid(vote)) return state;
   const fates = isByHand ? nothing : slips.map(fate);
   const own = html`

@@ -9,7 +9,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { qrCode } from "../../ui/qr.mjs";
 import { debateAnnouncement, voteAnnouncement } from "../announcements.mjs";
-import { amendsView, askedView, debateView, isTitledByQuestion } from "../debate.mjs";
+import { askedView, backgroundView, debateView, isTitledByQuestion } from "../debate.mjs";
 import { progressOf, stateNotice, votedIn } from "../state.mjs";
 import { verdictView } from "../verdict.mjs";
 
@@ -27,7 +27,7 @@ export function wallView(wall) {
     <div class="wall ${hasVote || debate ? "" : "lobby"}">
       <h1>${logo()}<span>${branding.name ? html`<span class="organisation">${asWritten(branding.name)}</span> ` : nothing}<bdi>${meeting.title}</bdi></span></h1>
       <div id="stage" tabindex="0" role="region" aria-label=${t("meeting.title")}>
-        ${stateNotice(meeting)} ${hasVote ? [amendsView(vote.motion), stage(wall)] : nothing} ${debate ? debateView(debate) : nothing}
+        ${stateNotice(meeting)} ${hasVote ? [backgroundView(vote), stage(wall)] : nothing} ${debate ? debateView(debate) : nothing}
         ${hasVote || debate || meeting.state === "ended" ? nothing : html`<p class="invited">${t("meeting.once")}</p>`}
       </div>
       <div class="door">${meeting.state === "ended" ? nothing : joining(wall)} ${presence ? quorum(presence) : nothing}</div>

@@ -6,6 +6,11 @@ import { resultCard, storiesOf } from "./card.mjs";
 
 /**
  * For each question the verdict and the bars, and then the positions that needed no vote.
+ * The decision names those who accepted, so their rulings are left to the result page and the minutes.
  * @param {import("../../lib/statements/record.mjs").ResultRecord} record
  */
-export const verdictsView = (record) => [...storiesOf(record).map((story) => resultCard(story)), unopposedView(record)];
+export function verdictsView(record) {
+  const rulings = record.rulings?.filter((ruling) => ruling.kind !== "accepted" || ruling.taken_back);
+  const shown = { ...record, rulings };
+  return [...storiesOf(shown).map((story) => resultCard(story)), unopposedView(shown)];
+}
