@@ -98,7 +98,6 @@ async def test_the_minutes_name_who_was_declared_elected_and_what_stayed_open(co
         "Raise the dues: A vote on it did not count, and its repeat was not held.",
         "That the accounts be approved: It was not put to the vote.",
     ]
-    assert "for example by another vote or a casting vote." in minutes
 
 
 @pytest.mark.parametrize("is_declared", [False, True])

@@ -256,7 +256,7 @@ CORRECTIONS = [
         *("Nominations", "Position", "Accepted", "Rejected", "Withdrawn", "Ann Berg, John Smith", "Eva Lund"),
         *("Offices", "Nobody can hold two offices; the earlier question comes first"),
         "The rules call for a runoff between Ada and Bo",
-        "The tie will be settled next, for example by (another vote or )?a casting vote",
+        "The tie will be settled next, for example by a casting vote",
         "Annex: (who voted how|other counts and earlier results)",
     ),
     new_in_minutes(

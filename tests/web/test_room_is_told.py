@@ -55,9 +55,12 @@ async def a_lone_candidate_gets_yes_and_no(committee, meeting, screens):
 
 async def a_repeat_is_held_without_an_excluded_member(committee, meeting, screens):
     phone, wall = screens["phone"].locator("main"), screens["wall"].locator("main")
-    first = await committee.add_vote(meeting, contests=[contest("Board", "Di", "Flo", "Gus", rules={"seats": 2})])
+    rules = {"seats": 2, "ties": "decide"}
+    first = await committee.add_vote(meeting, contests=[contest("Board", "Di", "Flo", "Gus", rules=rules)])
     await first.open()
     await all_say(screens, "seats", "Seats to fill: 2.")
+    await first.count({"Di": 4, "Flo": 3, "Gus": 3})
+    await all_say(screens, "tied", "by another vote or a casting vote")
     member = (await first.voter_ids())[0]
     repeat = await first.make("/annul", reason="Guests voted.")
     await committee.ask("PUT", f"/elections/{repeat.id}/exclusions/{member}", {"reason": "Auditor"})

@@ -210,7 +210,7 @@ def next_steps(last: DecidingCount, decision: Decision, vacant: int = 0) -> Iter
     needs_round = decision.verdict != "new_vote" and any(gap.next_step == "further_round" for gap in decision.unfilled)
     is_latest = last.round >= len(decision.rounds)
     if decision.tie and decision.tie.decidable:
-        yield state("reason", "next", phrase("decision.next.tie" if decision.open_seats else "decision.next.ruling"))
+        yield state("reason", "next", phrase("decision.next.ruling"))
     elif decision.verdict in VOID:
         yield state("reason", "next", phrase("charts.open.new_vote"))
     elif needs_round and len(decision.runoff) > 1:

@@ -233,8 +233,7 @@ export function* nextSteps(last, decision, vacant = 0) {
   const { verdict, tie, unfilled = [], runoff = [] } = decision;
   const needsRound = verdict !== "new_vote" && unfilled.some((gap) => gap.next_step === "further_round");
   const isLatest = last.round >= roundsHeld(decision);
-  const isForSeat = Boolean(decision.open_seats);
-  if (tie?.decidable) yield state("reason", "next", phrase(isForSeat ? "decision.next.tie" : "decision.next.ruling"));
+  if (tie?.decidable) yield state("reason", "next", phrase("decision.next.ruling"));
   else if (VOID.includes(verdict)) yield state("reason", "next", phrase("charts.open.new_vote"));
   else if (needsRound && runoff.length > 1)
     yield state("reason", "next", phrase("decision.next.runoff", { names: listed(sorted(runoff)) }));

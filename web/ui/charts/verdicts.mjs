@@ -12,5 +12,14 @@ import { resultCard, storiesOf } from "./card.mjs";
 export function verdictsView(record) {
   const rulings = record.rulings?.filter((ruling) => ruling.kind !== "accepted" || ruling.taken_back);
   const shown = { ...record, rulings };
-  return [...storiesOf(shown).map((story) => resultCard(story)), unopposedView(shown)];
+  return [...storiesOf(shown).map((story) => resultCard(withBothWays(story))), unopposedView(shown)];
+}
+
+/** Tells the room that a tie for a seat can also be settled by voting again. @param {import("./story.mjs").Story} story */
+function withBothWays(story) {
+  if (!story.decision?.open_seats) return story;
+  const statements = story.statements.map((statement) =>
+    statement.key === "decision.next.ruling" ? { ...statement, key: "decision.next.tie" } : statement,
+  );
+  return { ...story, statements };
 }
