@@ -254,6 +254,8 @@ class Club:
         await act("repeatVote", election=cancelled)
         by_hand = (await act("addVote", election=meeting))["id"]
         await act("openElection", {"by_hand": True}, election=by_hand)
+        await act("annulVote", {"reason": "The hands could not be seen.", "repeat": None}, election=by_hand)
+        await act.town.organiser.wait_for(unb64(by_hand), ["cancelled"], PATIENCE_S)
         unopposed = await act("addVote", {"contests": [UNOPPOSED]}, election=meeting)
         await act("declareElected", election=unopposed["id"])
         self.values["election"] = meeting
