@@ -11,14 +11,12 @@ from ...projections.meetings import meetings
 from ...projections.meetings.agenda import agenda_at, cancelled_before_end
 from ...projections.meetings.meetings import MeetingRow
 from ...projections.results.amendments import amendment_mismatches
-from ...projections.results.decisions import decided, rulings_of
+from ...projections.results.decisions import decided, unopposed_in_draft
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.leading_rounds import Family
 from ...voting.life_cycle import CANCELLED, DRAFT, TALLIED, Status
 from ...voting.open_business import BusinessEntry, MeetingVote, OpenBusiness, open_business
 from ...voting.presence import presence
-from ...voting.rulings import in_force
-from ...voting.seating.unopposed import UnopposedResult, decide_unopposed
 from ...voting.vote_links import amendments_among
 from ..plumbing.parse import B64
 from ..services import Services
@@ -88,7 +86,7 @@ async def _read_votes(
             draft=drafts[name],
             standings=family.questions(name),
             next_round=family.next_round(name),
-            unopposed=await _unopposed(connection, row, drafts[name]),
+            unopposed=await unopposed_in_draft(connection, row, drafts[name]),
             is_declared=bool(row.declared_us or meeting.ended_us),
             amends=b64(motions.get(name, b"")),
             unapplied_amendments=list(map(b64, unapplied.get(name, ()))),
@@ -105,17 +103,6 @@ async def _statuses(connection: Connection, meeting: MeetingRow, rows: Sequence[
         dropped = await cancelled_before_end(connection, meeting.election)
         statuses |= {row.election: DRAFT for row in rows if not row.eid and row.election not in dropped}
     return statuses | dict.fromkeys(await corrections.annulled(connection, list(statuses)), CANCELLED)
-
-
-async def _unopposed(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> list[UnopposedResult]:
-    rulings = in_force(await rulings_of(connection, row.election)) if draft.unopposed and row.rulings else []
-    return decide_unopposed(
-        b64(row.election),
-        len(draft.questions),
-        draft.unopposed or (),
-        [ruling for _, ruling in rulings],
-        draft.vacancies or (),
-    )
 
 
 async def _without_quorum(connection: Connection, meeting: MeetingRow, votes: Sequence[MeetingVote]) -> set[str]:

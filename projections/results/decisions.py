@@ -249,6 +249,18 @@ async def unopposed_of(
     )
 
 
+async def unopposed_in_draft(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> list[UnopposedResult]:
+    """Returns who holds the positions that need no vote in this `draft` of the election, opened or not."""
+    rulings = in_force(await rulings_of(connection, row.election)) if draft.unopposed and row.rulings else []
+    return decide_unopposed(
+        b64(row.election),
+        len(draft.questions),
+        draft.unopposed or (),
+        [ruling for _, ruling in rulings],
+        draft.vacancies or (),
+    )
+
+
 async def _derive(connection: Connection, family: Sequence[OpenedRound]) -> Standings:
     in_rounds = [own for own in family if own.row.tally_at and own.has_other_rounds]
     rolls = {b64(own.row.election): await compared_roll(connection, own) for own in in_rounds}

@@ -15,9 +15,7 @@ from ...voting.definitions.draft import ElectionDraft
 from ...voting.leading_rounds import Family
 from ...voting.life_cycle import CANCELLED, TALLIED
 from ...voting.presence import is_quorate
-from ...voting.rulings import in_force
 from ...voting.seating.decision_types import Decision, RoundLink
-from ...voting.seating.unopposed import decide_unopposed
 from ...voting.vote_links import amendments_among, amendments_before
 from ..db.private import PrivateReader
 from ..db.rows import Connection, select
@@ -25,7 +23,7 @@ from ..elections import corrections, history, queries
 from ..elections.queries import ElectionRow
 from ..meetings import meetings
 from .amendments import amendment_mismatches
-from .decisions import decided, rulings_of
+from .decisions import decided, rulings_of, unopposed_in_draft
 from .result_notes import bases_of, silent_voters, standing_notices
 
 
@@ -40,14 +38,7 @@ async def load_result(
     family = await decided(connection, row.election) if tally else Family()
     standings = family.questions(row.election)
     decisions = [standing.decision for standing in standings]
-    rulings = await rulings_of(connection, row.election) if draft.unopposed and row.rulings else []
-    unopposed = decide_unopposed(
-        b64(row.election),
-        len(draft.questions),
-        draft.unopposed or (),
-        [ruling for _, ruling in in_force(rulings)],
-        draft.vacancies or (),
-    )
+    unopposed = await unopposed_in_draft(connection, row, draft)
     if row.eid and row.status is CANCELLED:
         unopposed = []  # Its definition names them for good, but it elects nobody.
     bases = await bases_of(connection, row, decisions)
