@@ -81,7 +81,7 @@ class Course:
             return
         await self.open(vote)
         shown = await vote.get()
-        gone = await self.mishaps(vote, shown["questions"])
+        leavers = await self.mishaps(vote, shown["questions"])
         ways = await self.ways_of_repeating(vote)
         ballots = []
         for way in ways:
@@ -94,7 +94,7 @@ class Course:
             if repeat and way != ways[-1]:
                 await repeat.post("/cancel")
         due = (await earlier.get("/results"))["next_round"]
-        nominated = [entry for entry in nominated if entry["question"] in due and newcomer not in gone]
+        nominated = [entry for entry in nominated if entry["question"] in due and newcomer not in leavers]
         new_round = await self.new_round(earlier, nominated)
         texts = {asked["text"] for asked in shown["questions"]}
         expected = [asked for asked in await ballot_of(new_round) if asked["text"] in texts]
@@ -113,20 +113,20 @@ class Course:
     async def mishaps(self, vote, questions):
         """Returns those who withdrew or declined. The vote ends up open, cancelled or counted."""
         number = self.rng.randrange(len(questions))
-        gone = [self.rng.choice([name for name in questions[number]["options"] if name != "None of these"])]
+        leavers = [self.rng.choice([name for name in questions[number]["options"] if name != "None of these"])]
         if self.in_meeting and self.rng.random() < 0.4:
             await self.count(vote)
-            await vote.post("/rulings", question=number, kind="declined", candidates=gone, reason="In the hall.")
+            await vote.post("/rulings", question=number, kind="declined", candidates=leavers, reason="In the hall.")
         else:
-            await vote.post("/withdraw", question=number, name=gone[0])
+            await vote.post("/withdraw", question=number, name=leavers[0])
             if self.rng.random() < 0.5:
-                return gone
+                return leavers
             await vote.post("/cancel")
         first = self.rng.choice(self.counted)
         ruling = {"kind": "declined", "candidates": [self.rng.choice(NAMES)], "reason": "By letter."}
         with suppress(Refused):  # She may not have stood there.
             await first.post("/rulings", question=0, **ruling)
-        return gone
+        return leavers
 
     async def ways_of_repeating(self, vote):
         if not self.in_meeting:

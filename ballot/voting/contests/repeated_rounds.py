@@ -59,8 +59,8 @@ def _repeated(contest: DraftContest, earlier: EarlierQuestion, gone_ids: Set[str
         return None
     if traits_of(contest.method).is_motion:
         return contest
-    listed = _by_earlier_names(contest, standing.candidates)
-    due = _new_round(contest, listed, earlier, gone_ids)
+    by_name = _by_earlier_names(contest, standing.candidates)
+    due = _new_round(contest, by_name, earlier, gone_ids)
     if due is None:
         return None
     if (_people(due), due.seats) == (_people(contest), contest.seats):
@@ -83,21 +83,21 @@ def _by_earlier_names(contest: DraftContest, known: Sequence[str]) -> dict[str, 
 
 
 def _new_round(
-    contest: DraftContest, listed: Mapping[str, DraftCandidate], earlier: EarlierQuestion, gone_ids: Set[str]
+    contest: DraftContest, by_name: Mapping[str, DraftCandidate], earlier: EarlierQuestion, gone_ids: Set[str]
 ) -> DraftContest | None:
-    """Drafts the contest of a new round, for which the added candidates are nominated. The `listed` keep their ids."""
+    """Drafts the contest of a new round, for which the added candidates are nominated. Candidates keep their ids."""
     basis = earlier.basis
     limits = {
         name: [limit.name for limit in contest.limits if candidate.id in limit.candidates]
-        for name, candidate in listed.items()
+        for name, candidate in by_name.items()
         if candidate.id not in gone_ids and basis.stands_again(name)
     }
-    nominated = {name: Affiliation(listed[name].details, limits[name]) for name in limits}
+    nominated = {name: Affiliation(by_name[name].details, limits[name]) for name in limits}
     question = next_question(basis.counts, basis.standing.decision, None, limits)
     if question is None:
         return None
     question = with_late_statements(as_defined(question), earlier.question)
-    known_ids = [listed[name].id if name in listed else "" for name in question.options]
+    known_ids = [by_name[name].id if name in by_name else "" for name in question.options]
     ids = completed_ids("k", known_ids, [candidate.id for candidate in contest.candidates])
     due = replace(contest_of(question, ids), continues=contest.continues)
     return with_inherited_caps(due, basis.standing, earlier.caps, nominated)
@@ -119,9 +119,9 @@ def _with_method(contest: DraftContest, due: DraftContest) -> DraftContest:
 def _with_field(contest: DraftContest, due: DraftContest) -> DraftContest:
     """Gives the contest the candidates and seats of the `due` one, and the rules that depend on them."""
     people = _people(due)
-    listed = {candidate.id: candidate for candidate in contest.candidates}
-    order = contest.candidates if people <= listed.keys() else due.candidates
-    candidates = [listed.get(candidate.id, candidate) for candidate in order if candidate.id in people]
+    by_id = {candidate.id: candidate for candidate in contest.candidates}
+    order = contest.candidates if people <= by_id.keys() else due.candidates
+    candidates = [by_id.get(candidate.id, candidate) for candidate in order if candidate.id in people]
     answers = [answer for answer in contest.candidates if not contest.is_person(answer)]
     has_same_method = question_of(contest).method == due.method
     replaced = (*_SEAT_RULES, *_MARK_RULES) if has_same_method else _SEAT_RULES

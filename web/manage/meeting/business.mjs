@@ -123,9 +123,9 @@ export class Business extends Component {
     );
     /** @param {Vote} vote @returns {Promise<[string, Results]>} */
     const read = async (vote) => {
-      const known = this.results.get(vote.id);
-      const isCurrent = known && !(mayBeRuled && (vote.id === this.focus || canChange(vote, known)));
-      return [vote.id, isCurrent ? known : await api.get(`/api/elections/${vote.id}/results`)];
+      const cached = this.results.get(vote.id);
+      const isCurrent = cached && !(mayBeRuled && (vote.id === this.focus || canChange(vote, cached)));
+      return [vote.id, isCurrent ? cached : await api.get(`/api/elections/${vote.id}/results`)];
     };
     this.results = new Map(await Promise.all(decided.map(read)));
   }

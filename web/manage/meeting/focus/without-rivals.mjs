@@ -22,10 +22,10 @@ const contestsOnBallot = ({ draft, election }) =>
 /** Names the candidates of these contests who could win another office. @param {Review} review @param {string} vote @param {Contest[]} contests */
 function standingTwice({ one_office: hasOneOffice, people }, vote, contests) {
   const candidacies = hasOneOffice ? people.flat() : [];
-  const own = candidacies.filter(
+  const mentions = candidacies.filter(
     ({ election, contest }) => election === vote && contests.some(({ id }) => id === contest),
   );
-  return [...new Set(own.map(({ text }) => text))];
+  return [...new Set(mentions.map(({ text }) => text))];
 }
 
 /** Throws Stopped, Refused, NoAnswer. @param {Edit} edit @param {Contest[]} contests @param {"elected" | "yes_no"} rule */
