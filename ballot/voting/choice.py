@@ -4,6 +4,7 @@ A choice is the document `{"answers":[[0],[2,1]]}` with one list a question, in 
 list is a blank vote. What else a list may hold is the method's (`counting.method.Form`):
 
 - plurality, approval: the options marked, by number
+- cumulative, open_list: a person for each vote, ascending; closed_list: the number of one list
 - irv: the ranks in order, each an option, -1 for a rank left empty, -2 for one with more than one mark (paper has both)
 - stv: the options in order of preference
 - schulze: one rank an option, from 1, equal ones allowed; majority_judgement: one grade an option, 0 for the best;

@@ -193,7 +193,7 @@ def _check(stated: StatedCount) -> None:
         raise DefinitionError("the rules depend on the roll, which is missing")
     if sorted(CountScope(part.by, part.group) for part in stated.ballots) != sorted(scopes_of(question)):
         raise DefinitionError("the ballots are not listed by the groups, heads and weights that the conditions count")
-    numbered = replace(question, options=question.candidates)
+    numbered = replace(question, options=question.candidates) if question.write_ins else question
     for part in stated.ballots:
         if len(dict(part.answers)) < len(part.answers):
             raise DefinitionError("an answer is listed twice: add up its votes")

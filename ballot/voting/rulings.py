@@ -14,6 +14,8 @@ from .seating.decision import Decision, Ruling
 from .seating.decision_types import DEPARTURES, SEAT_KEEPING
 from .state import View
 
+NO_NEW_VOTE_ON_LISTS = "a seat that was won by a list goes to its next candidate, and never to a new vote"
+
 
 def ruling_of(row: t.Ruling) -> Ruling:
     fields = {"question": row.question, "kind": row.kind, "new_vote": row.new_vote}
@@ -74,6 +76,8 @@ def misfit(ruling: Ruling, decision: Decision) -> str:
         return f"{name} is in no tie about terms or named seats"
     if ruling.new_vote and ruling.kind in SEAT_KEEPING:
         return "only a vacancy leads to a new vote"
+    if ruling.new_vote and decision.lists:
+        return NO_NEW_VOTE_ON_LISTS
     if seat is None and (ruling.kind in ("accepted", "resigned") or ruling.new_vote):
         return f"{name} holds no seat"
     if seat and seat.accepted and ruling.kind in ("accepted", "declined"):

@@ -33,6 +33,7 @@ from .conditions import (
     main_scope,
     none_of,
 )
+from .cumulative import Cumulative
 from .heads import is_by_both, is_by_heads
 from .irv import InstantRunoff
 from .majority import MajorityJudgement
@@ -40,6 +41,7 @@ from .marks import Approval, Plurality
 from .meek import Meek
 from .method import Answer, Method, Result
 from .motion import Motion
+from .party_lists import ClosedList, OpenList, count_lists
 from .result_types import ConditionCount
 from .schulze import Schulze
 from .score import Score
@@ -61,6 +63,9 @@ METHODS: dict[str, Method] = {
     "star": Star(),
     MOTION: Motion(),
     "borda": Borda(),
+    "cumulative": Cumulative(),
+    "closed_list": ClosedList(),
+    "open_list": OpenList(),
 }
 
 NO_SEED = bytes(lot.SEED_BYTES)
@@ -198,7 +203,9 @@ def count_question(
     if question.write_ins:
         resolved, write_ins = resolve(question, given)
         ballots = resolved.items()
-    if withdrawn:
+    if traits_of(question.method).has_lists:
+        counted = count_lists(question, ballots, drawn, withdrawn)
+    elif withdrawn:
         counted = count_without(method, question, ballots, drawn, withdrawn)
     else:
         counted = method.count(question, ballots, drawn)

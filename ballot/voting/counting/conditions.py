@@ -119,11 +119,13 @@ class Share(NamedTuple):
 
 def read_share(rule: str, value: object) -> Share:
     """Raises DefinitionError."""
-    found, is_minimum = _SHARE.fullmatch(value) if isinstance(value, str) else None, rule in ("quorum", "min_yes")
+    found = _SHARE.fullmatch(value) if isinstance(value, str) else None
+    may_be_number = rule in ("quorum", "min_yes")
+    is_minimum = may_be_number or rule == "threshold"
     if not found or not (is_minimum or found[1]):
         with checking(f"/rules/{rule}"):
             as_fraction(value)  # It says what is wrong with a percentage.
-        such = "such as '1/4', or a number from 1" if is_minimum else "such as '>1/2' or '>=2/3'"
+        such = "such as '1/4', or a number from 1" if may_be_number else "such as '>1/2' or '>=2/3'"
         raise rule_error(rule, "bad_share", f"rule {rule!r} must be a share {such}, not {value!r}")
     share = Share(int(found[2]), int(found[3]), found[1] == ">")
     if share.of(share.whole) > share.whole:

@@ -25,8 +25,10 @@ from . import METHODS
 from .borda import points_of
 from .conditions import conditions_of, main_scope
 from .heads import is_by_heads
+from .list_outcome import ListOutcome, list_outcomes
 from .method import Form, seats_of
 from .motion import YES, yes_and_no
+from .percent import percent as percent
 from .result_types import CountDocument, QuorumBy, Result, Round, VerdictName
 from .score import max_score
 from .star import STARS
@@ -56,7 +58,7 @@ class OptionLine(msgspec.Struct, frozen=True):
 
 class RoundOutcome(msgspec.Struct, frozen=True):
     """`standing`: the winners first, in the same order in every round. `whole`: the most that one option could have,
-    in the round's `unit`.
+    in the round's `unit`. Where a voter can heap votes, it is all the votes given.
     """
 
     round: int
@@ -156,6 +158,7 @@ class QuestionOutcome(msgspec.Struct, frozen=True, kw_only=True):
     Where weights have `decimals`, all votes have them here, and the tally has the same digits without the point.
     `turnout`: only for a question with groups. `heads`: only for a motion that needs a majority of heads too.
     `conditions`: only where the tally lists them. `needed` then covers only those that count the round's own votes.
+    `lists`: only in an election by lists, which has no `runner_up`, and whose ties are between the lists' numbers.
     """
 
     verdict: VerdictName
@@ -178,6 +181,7 @@ class QuestionOutcome(msgspec.Struct, frozen=True, kw_only=True):
     paper: PaperShare | msgspec.UnsetType = msgspec.UNSET
     withdrawn: Withdrawals | msgspec.UnsetType = msgspec.UNSET
     conditions: list[ConditionOutcome] | msgspec.UnsetType = msgspec.UNSET
+    lists: list[ListOutcome] | msgspec.UnsetType = msgspec.UNSET
 
     @property
     def deciding(self) -> RoundOutcome:
@@ -214,9 +218,11 @@ def outcome_of(question: Question, result: Result) -> QuestionOutcome:
     losers = set(range(len(question.candidates))) - {*winners, question.other}
     present = {one.round: {line.option for line in one.standing} for one in rounds}
     complete = [one for one in rounds if present[one.round].issuperset(winners)]
-    deciding = ([one for one in complete if present[one.round] & losers] or complete)[-1]
-    rivals = [line for line in deciding.standing if line.option in losers and winners]
+    deciding = ([one for one in complete if present[one.round] & losers] or complete or rounds)[-1]
+    has_lists = "lists" in result
+    rivals = [line for line in deciding.standing if line.option in losers and winners and not has_lists]
     tied_rounds = [entry for entry in result["rounds"] if "tie" in entry]
+    lots = [entry for entry in tied_rounds if entry["tie"]["broken_by"] == "lot"]
     outcome = QuestionOutcome(
         verdict=result.get("verdict", "elected" if winners else "nobody"),
         winners=winners,
@@ -226,8 +232,8 @@ def outcome_of(question: Question, result: Result) -> QuestionOutcome:
         round=deciding.round,
         runner_up=max(rivals, key=lambda line: Decimal(line.votes)).option if rivals else None,
         margin=result["margin"],
-        by_lot=any(swayed(entry, winners) for entry in tied_rounds if entry["tie"]["broken_by"] == "lot"),
-        ties=[_tie(entry, winners) for entry in tied_rounds],
+        by_lot=any(has_lists or swayed(entry, winners) for entry in lots),
+        ties=[_tie(entry, winners, has_lists) for entry in tied_rounds],
         passed_over=_passed_over(question, result),
         needed=(int(result["rounds"][-1]["threshold"]) or None) if "whole" in result else None,
         quorum=Quorum(**result["quorum"]) if "quorum" in result else None,
@@ -236,6 +242,7 @@ def outcome_of(question: Question, result: Result) -> QuestionOutcome:
         turnout=Participation(**result["turnout"]) if "turnout" in result else None,
         heads=_head_count(result["heads"]) if "heads" in result else msgspec.UNSET,
         conditions=_conditions(question, result) if "conditions" in result else msgspec.UNSET,
+        lists=list_outcomes(question, result) if has_lists else msgspec.UNSET,
     )
     if withdrawn := result.get("withdrawn"):
         votes = as_number(joined(withdrawn["votes"], outcome.decimals))
@@ -290,20 +297,6 @@ def with_point(votes: int | str | None, decimals: int) -> Votes | str | None:
     return votes and as_number(joined(votes, decimals))
 
 
-def percent(votes: int | str, whole: int) -> float | None:
-    """To one decimal, a half upward; but 0 only for nothing, and 100 only for all.
-
-    >>> percent(1, 16), percent(9999, 10000), percent(1, 10000), percent(0, 0)
-    (6.3, 99.9, 0.1, None)
-    """
-    if not whole:
-        return None
-    part, divisor = Decimal(votes).as_integer_ratio()
-    whole *= divisor
-    tenths = (2000 * part + whole) // (2 * whole)
-    return (min(max(tenths, 1), 999) if 0 < part < whole else tenths) / 10
-
-
 def _rounds(question: Question, result: Result) -> list[RoundOutcome]:
     order, seated, rounds = _order(result), set[int](), []
     for entry in result["rounds"]:
@@ -348,16 +341,19 @@ def _measure(question: Question, result: Result, entry: Round) -> tuple[Unit, in
             return "points", counted * max_score(question)
         case Form.LIST if traits_of(question.method).points_by_rank:
             return "points", counted * points_of(question)[0]
+        case Form.LIST if traits_of(question.method).repeats_marks:
+            return "votes", sum(map(int, entry["votes"].values()))
         case Form.RANKS:
             return "options_beaten", max(0, len(entry["votes"]) - 1)
         case _:
             return "votes", result.get("whole", counted)
 
 
-def _tie(entry: Round, winners: Sequence[int]) -> Tie:
+def _tie(entry: Round, winners: Sequence[int], between_lists: bool) -> Tie:
     options, chosen = entry["tie"]["options"], entry["tie"]["chosen"]
     leaves = bool(chosen) and set(chosen) <= set(entry["eliminated"])
-    return Tie(entry["round"], options, chosen, entry["tie"]["broken_by"], leaves, bool(favoured(entry, winners)))
+    is_decisive = bool(chosen if between_lists else favoured(entry, winners))
+    return Tie(entry["round"], options, chosen, entry["tie"]["broken_by"], leaves, is_decisive)
 
 
 def _passed_over(question: Question, result: Result) -> list[WrittenName]:

@@ -81,6 +81,14 @@ class WithdrawnVotes(TypedDict):
     votes: int
 
 
+class ListCount(TypedDict):
+    """A list's `votes` with those of its people, and its `seats`, including any that it cannot fill."""
+
+    votes: int
+    seats: int
+    admitted: bool
+
+
 class Result(TypedDict):
     """The count of one question. Votes are sums of weights, without their decimal point."""
 
@@ -105,6 +113,7 @@ class Result(TypedDict):
     dropped: NotRequired[dict[str, DropReason]]
     grades: NotRequired[list[list[int]]]
     majority: NotRequired[list[MajorityGrade]]
+    lists: NotRequired[list[ListCount]]
 
 
 class BallotTotals(TypedDict):

@@ -10,6 +10,7 @@ from ..definitions.question import Question
 from .borda import points_of
 from .condition_counts import count_condition, counts_in, spare_votes
 from .conditions import none_of, read_share, rule_of
+from .cumulative import per_candidate
 from .heads import is_by_heads
 from .method import seats_of
 from .motion import NO, YES, motion_verdict
@@ -105,15 +106,18 @@ def _seats_stay_open(question: Question, result: Result, extra: int) -> bool:
     return stay_out and all(votes[winner] >= needed for winner in result["winners"])
 
 
+def most_for_one(question: Question) -> int:
+    """Returns the most that one ballot of weight 1 can add to one candidate's total."""
+    traits = traits_of(question.method)
+    if traits.points_by_rank:
+        return points_of(question)[0]
+    if traits.sums_scores:
+        return max_score(question)
+    return per_candidate(question) if traits.repeats_marks else 1
+
+
 def _sums_hold(question: Question, result: Result, extra: int) -> bool:
-    worth = (
-        points_of(question)[0]
-        if traits_of(question.method).points_by_rank
-        else max_score(question)
-        if traits_of(question.method).sums_scores
-        else 1
-    )
-    votes, most = _votes(result["rounds"][0]), extra * worth
+    votes, most = _votes(result["rounds"][0]), extra * most_for_one(question)
     least = min(votes[winner] for winner in result["winners"])
     stay_behind = all(votes[loser] + most < least for loser in _losers(question, result))
     return stay_behind and least >= _needed(question, result, extra)

@@ -10,11 +10,13 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Literal
 
-Marking = Literal["one", "some", "order", "levels", "grades", "points"]
-"""Voters tick one option, tick several, put them in order, rank them with equal ranks, grade them or give points."""
-Family = Literal["sums", "transfers", "pairs", "medians", "finalists"]
-"""The count adds up totals, transfers votes in rounds, compares all pairs, compares median grades, or holds a runoff
-between the two best.
+Marking = Literal["one", "some", "order", "levels", "grades", "points", "votes", "list"]
+"""Voters tick one option, tick several, put them in order, rank them with equal ranks, grade them, give points, share
+out a number of votes, or pick one list.
+"""
+Family = Literal["sums", "transfers", "pairs", "medians", "finalists", "lists"]
+"""The count adds up totals, transfers votes in rounds, compares all pairs, compares median grades, holds a runoff
+between the two best, or apportions the seats among lists.
 """
 
 
@@ -35,8 +37,18 @@ class Traits:
 
     @property
     def ticks(self) -> bool:
-        """Voters tick options, in no order."""
-        return self.marking in ("one", "some")
+        """Voters make marks in no order, and each is one vote."""
+        return self.marking in ("one", "some", "votes", "list")
+
+    @property
+    def repeats_marks(self) -> bool:
+        """A voter may give several votes to one candidate, so `max_choices` does not depend on how many stand."""
+        return self.marking == "votes"
+
+    @property
+    def has_lists(self) -> bool:
+        """The candidates stand on lists, which share the seats."""
+        return self.family == "lists"
 
     @property
     def sums(self) -> bool:
@@ -91,6 +103,9 @@ TRAITS = {
     "score": Traits("points", "sums"),
     "star": Traits("points", "finalists"),
     "borda": Traits("order", "sums", since=5),
+    "cumulative": Traits("votes", "sums", since=8),
+    "closed_list": Traits("list", "lists", since=8),
+    "open_list": Traits("votes", "lists", since=8),
 }
 NO_TRAITS = Traits(None, None)
 

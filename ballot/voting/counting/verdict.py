@@ -69,8 +69,16 @@ def decide(
     by: QuorumBy = "heads" if rule_of(question, "quorum_by") == "heads" else "weight"
     decided["quorum"] = {"by": by, "needed": needed, "reached": reached}
     if reached < needed:
-        return _only(decided, [], "no_quorum") | {"margin": needed - reached}
+        return _without_quorum(decided) | {"margin": needed - reached}
     return decided | {"margin": min(decided["margin"], reached - needed + 1)}
+
+
+def _without_quorum(decided: Result) -> Result:
+    void = _only(decided, [], "no_quorum")
+    if "lists" in void:
+        void["rounds"] = list(map(_untied, void["rounds"]))
+        void["lists"] = [entry | {"seats": 0} for entry in void["lists"]]
+    return void
 
 
 def _with_abstentions(question: Question, decided: Result, whole: int) -> Result:
@@ -85,6 +93,8 @@ def _with_abstentions(question: Question, decided: Result, whole: int) -> Result
 def judge_election(question: Question, counted: Result, whole: int) -> Result:
     """The result by majority, "none of these" and ties. `whole` is what the majority is a share of."""
     decided = counted | {"verdict": "elected" if counted["winners"] else "nobody"}
+    if "lists" in counted:  # Their count leaves a tie open by itself.
+        return decided | {"verdict": "tied"} if _broken_by(counted["rounds"][0]) == "open" else decided
     if "needs" in question.rules:
         decided = _by_majority(question, decided, whole)
     winners = decided["winners"]

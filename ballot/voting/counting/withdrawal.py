@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from ..definitions.question import Question, Rules
 from .irv import OVERVOTED, SKIPPED
+from .list_rules import lists_among
 from .lot import Lot
 from .method import Answer, Form, Method, Result, is_blank
 from .seat_rules import label_rule, limits_among, limits_of, read_rule, terms_of
@@ -44,12 +45,12 @@ def without_candidates(question: Question, names: Set[str]) -> Question | None:
     candidates = sum(can_withdraw(question, option) for option in standing)
     if not (candidates and remaining.options):
         return None
-    rules = remaining.rules | rules_among(
-        question, {listed[option] for option in standing}, min(question.seats, candidates)
-    )
+    traits = traits_of(question.method)
+    seats = question.seats if traits.has_lists else min(question.seats, candidates)
+    rules = remaining.rules | rules_among(question, {listed[option] for option in standing}, seats)
     return replace(
         remaining,
-        max_choices=min(question.max_choices, remaining.lines),
+        max_choices=question.max_choices if traits.repeats_marks else min(question.max_choices, remaining.lines),
         rules={rule: value for rule, value in rules.items() if value not in ([], {})},
         about=[about for option, about in enumerate(question.about) if option in standing],
     )
@@ -63,6 +64,7 @@ def rules_among(question: Question, standing: set[str], seats: int, seated: Set[
         label_rule(question): terms_of(question)[:seats],
         "ratios": {name: ratio for name, ratio in ratios.items() if name in standing},
         "points": read_rule(question, "points", list[int], [])[: len(standing)],
+        "lists": to_builtins(lists_among(question, standing)),
     }
 
 

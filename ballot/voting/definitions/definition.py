@@ -397,8 +397,9 @@ def _check_question(question: Question) -> None:
     if question.full_text:
         _check_text("the full text", question.full_text, MAX_FULL_TEXT, "/full_text", lines=True)
     if not question.options or len(question.candidates) > MAX_OPTIONS:
+        entries = "candidates and lists together" if question.list_names and question.options else "options"
         raise DefinitionError(
-            f"a question has 1 to {MAX_OPTIONS} options, not {len(question.candidates)}",
+            f"a question has 1 to {MAX_OPTIONS} {entries}, not {len(question.candidates)}",
             cause="number_of_options",
             field="/options",
             values={"limit": MAX_OPTIONS},
@@ -434,6 +435,7 @@ def _check_question(question: Question) -> None:
     if question.shuffle and traits_of(question.method).is_motion:
         raise DefinitionError("the answers to a motion are not shuffled", cause="not_for_method", field="/shuffle")
     method.check_question(question)
+    _check_list_names(question)
     check_conditions(question)
     for group in groups_counted_apart(question):
         _check_text("a group", group, MAX_NAME, "/rules/conditions")
@@ -443,6 +445,15 @@ def _check_question(question: Question) -> None:
     for label in terms_of(question):
         _check_text("a term" if rule == "terms" else "a seat's name", label, MAX_NAME, f"/rules/{rule}")
     write_in.check_names(question)
+
+
+def _check_list_names(question: Question) -> None:
+    _check_names("list", question.list_names, "/rules/lists")
+    people = {unicodedata.normalize("NFC", name) for name in question.options} if question.list_names else set()
+    for name in question.list_names:
+        if unicodedata.normalize("NFC", name) in people:
+            detail = f"the list {name!r} has the name of a candidate: add a word, as in 'List {name}'"
+            raise DefinitionError(detail, cause="list_named_as_candidate", values={"list": name}, field="/rules/lists")
 
 
 def _check_names(what: str, names: Sequence[str], field: str) -> None:

@@ -24,6 +24,8 @@ def person_of(one_office: OneOffice, name: str) -> str | None:
 
 def check_one_office(one_office: OneOffice, questions: Sequence[Question], unopposed: Sequence[Unopposed] = ()) -> None:
     """Somebody who is unopposed stands nowhere else, because no count could leave them out. Raises DefinitionError."""
+    if question := next((question for question in questions if traits_of(question.method).has_lists), None):
+        raise lists_with_one_office(question.text)
     if one_office is not True:
         ballots = [{*own.options, *own.declared} for own in questions if not traits_of(own.method).is_motion]
         _check_people(one_office or [], ballots)
@@ -38,6 +40,16 @@ def check_one_office(one_office: OneOffice, questions: Sequence[Question], unopp
 
 def _is_office(question: Question) -> bool:
     return not traits_of(question.method).is_motion and not question.rules.get("things")
+
+
+def lists_with_one_office(position: str) -> DefinitionError:
+    return DefinitionError(
+        f"{position!r} is elected by lists, which cannot pass over somebody who holds another office: switch off "
+        "one_office, and record it if such a winner declines",
+        cause="lists_with_one_office",
+        values={"position": position},
+        field="/one_office",
+    )
 
 
 def unopposed_twice(name: str, position: str) -> DefinitionError:

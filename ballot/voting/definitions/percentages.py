@@ -12,7 +12,7 @@ T = TypeVar("T")
 
 _PERCENTAGE = re.compile(r"\s*(>=|>|)\s*([0-9]{1,3}(?:[.,][0-9]{1,9})?)\s*%\s*")
 _MAX_DENOMINATOR = 9999
-SHARE_RULES = ("quorum", "needs", "abstention_ceiling", "min_yes")
+SHARE_RULES = ("quorum", "needs", "abstention_ceiling", "min_yes", "threshold")
 
 
 def as_fraction(value: T) -> T | str:

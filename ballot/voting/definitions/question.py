@@ -69,8 +69,9 @@ def _no_rules() -> Rules:
 class Question(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
     """One question. `method` is a name in `counting.METHODS`.
 
-    `max_choices`: the number of ranks or marks on a ballot, 1 for plurality, and the number of options if each gets a
-    number. `rules`: see docs/reference/counting.md. `grades`: the scale of a method with grades, the best first.
+    `max_choices`: the number of ranks or marks on a ballot, 1 for plurality, each voter's votes where they can be
+    heaped, and the number of options if each gets a number. `rules`: see docs/reference/counting.md.
+    `grades`: the scale of a method with grades, the best first.
     `write_ins`: how many names a voter may write. `declared`: names that are not on the ballot, but count by name if
     they are written. `about`: empty, or a text for each option. `full_text`: the wording that is voted on, a paragraph
     a line. `shuffle`: each voter sees the options in another order. `groups`: only voters of these may answer; none
@@ -106,9 +107,16 @@ class Question(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_def
         return self.number("seats", 1)
 
     @property
+    def list_names(self) -> list[str]:
+        """The names in the rule `lists`. A draft that has not been checked yet may have anything there."""
+        lists = self.rules.get("lists")
+        entries = lists if isinstance(lists, list) else []
+        return [str(entry.get("name", "")) for entry in entries if isinstance(entry, dict)]
+
+    @property
     def candidates(self) -> list[str]:
-        """All that votes can count for, by number: options, declared names, and other names together."""
-        return [*self.options, *self.declared, *([OTHER] if self.write_ins else [])]
+        """All that votes can count for, by number: options, declared names, other names together, and lists."""
+        return [*self.options, *self.declared, *([OTHER] if self.write_ins else []), *self.list_names]
 
     @property
     def other(self) -> int | None:

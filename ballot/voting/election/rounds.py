@@ -84,6 +84,8 @@ def require_continuing(definition: Definition, fixed: FixedRules, earlier: Defin
     for question, number in zip(definition.questions, fixed.continues, strict=True):
         if (traits_of(question.method).is_motion) != (traits_of(earlier.questions[number].method).is_motion):
             raise _wrong("a motion cannot continue an election, nor an election a motion")
+        if traits_of(question.method).has_lists or traits_of(earlier.questions[number].method).has_lists:
+            raise _wrong("an election by lists has no further round, and cannot be one: hold a new election")
 
 
 @change

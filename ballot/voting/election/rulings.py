@@ -22,10 +22,15 @@ from ..counting.motion import NO
 from ..counting.result_types import Result
 from ..counting.seat_rules import candidates_of, is_recounted
 from ..counting.traits import traits_of
-from ..definitions.decision_rules import has_decision_rules, has_rules_of_version_6, has_rules_of_version_7
+from ..definitions.decision_rules import (
+    has_decision_rules,
+    has_method_of_version_8,
+    has_rules_of_version_6,
+    has_rules_of_version_7,
+)
 from ..definitions.definition import MAX_OPTIONS
 from ..life_cycle import CANCELLED, DRAFT, TALLIED, When
-from ..rulings import fixed_rules_of, nominees_of, ruling_of, yes_no_nominees
+from ..rulings import NO_NEW_VOTE_ON_LISTS, fixed_rules_of, nominees_of, ruling_of, yes_no_nominees
 from ..seating.decision_types import SEAT_KEEPING, RulingKind
 from ..seating.finishing_order import finishing_order
 from ..state import Place, View, put
@@ -91,6 +96,12 @@ def has_newer_rules(message: DraftElection | AmendElection | OpenElection | Open
 def has_newest_rules(message: DraftElection | AmendElection | OpenElection | OpenMeetingVote) -> bool:
     document = message.draft if isinstance(message, DraftElection | AmendElection) else message.definition
     return has_rules_of_version_7(document)
+
+
+@needs_version(8)
+def has_newer_method(message: DraftElection | AmendElection | OpenElection | OpenMeetingVote) -> bool:
+    document = message.draft if isinstance(message, DraftElection | AmendElection) else message.definition
+    return has_method_of_version_8(document)
 
 
 # -- the decision that was read
@@ -288,6 +299,8 @@ def a_candidate_accepts_or_leaves(view: View, event: AfterCount, now_us: int) ->
     )
     if event.new_vote and not is_contested:
         raise _wrong(NO_FURTHER_ROUND)
+    if event.new_vote and traits_of(definition.questions[event.question].method).has_lists:
+        raise _wrong(NO_NEW_VOTE_ON_LISTS)
     if event.chosen or (event.new_vote and event.kind in SEAT_KEEPING):
         raise _wrong("the rules say who moves up, and only a vacancy leads to a new vote")
     if isinstance(event, TieConceded) and not (is_contested and fixed_rules_of(view, event.election)):

@@ -40,6 +40,8 @@ def can_continue(counts: Sequence[Contest], decision: Decision) -> bool:
     if traits_of(latest.method).is_motion:
         is_announced = decision.verdict == "not_carried" and "further_rounds" in latest.rules
         return is_announced or decision.verdict in ("tied", *REPEATED)
+    if traits_of(latest.method).has_lists:
+        return False
     if decision.verdict == "waiting" or any(tie.decidable and tie.about == "runoff" for tie in decision.ties):
         return False
     return bool(decision.open_seats) or _orders_terms(decision)
@@ -105,12 +107,15 @@ def ballot_for(
     rules |= {rule: [] for rule in SEAT_LABELS}
     rules |= {"seats": seats if seats > 1 else [], label_rule(first): terms[:seats] if len(terms) >= seats else []}
     about = {name: text for own in counts for name, text in zip(own.question.options, own.question.about, strict=False)}
+    choices = _choices(model, open_seats, len(options))
+    if "per_candidate" in rules:
+        rules["per_candidate"] = min(model.number("per_candidate"), choices)
     return replace(
         model,
         text=latest.text,
         full_text=latest.full_text,
         options=options,
-        max_choices=_choices(model, open_seats, len(options)),
+        max_choices=choices,
         rules={rule: value for rule, value in rules.items() if value not in ([], {})},
         write_ins=0,
         declared=[],
@@ -159,5 +164,7 @@ def _choices(question: Question, seats: int, options: int) -> int:
     """Where a voter had a mark for each seat, that stays so."""
     if METHODS[question.method].form is not Form.LIST:
         return options
-    is_by_seats = traits_of(question.method).marking == "some" and question.max_choices == question.seats
-    return min(seats if is_by_seats else question.max_choices, options)
+    traits = traits_of(question.method)
+    is_by_seats = traits.marking in ("some", "votes") and question.max_choices == question.seats
+    choices = seats if is_by_seats else question.max_choices
+    return choices if traits.repeats_marks else min(choices, options)

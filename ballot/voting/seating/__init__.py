@@ -12,6 +12,7 @@ In: counted questions and rulings. Out: a decision for each contest. Start readi
 | Filling a contest       | `filling`                                            |
 | Steps                   | `office`, `resolution`                               |
 | One office each         | `other_offices`                                      |
+| Lists                   | `list_office`                                        |
 | Bounds                  | `workable`                                           |
 | The first edition       | `editions`, `first_edition/`                         |
 """

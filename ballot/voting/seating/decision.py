@@ -32,9 +32,12 @@ from .decision_types import RulingKind as RulingKind
 from .decision_types import Step as Step
 from .editions import CURRENT, Edition
 from .first_edition import decision as first_edition
+from .list_office import ListOffice
 from .office import ElectedOffice
 from .other_offices import NO_OTHER_OFFICES, Prospect, Scenarios
 from .resolution import Resolution
+
+Matter = ElectedOffice | ListOffice | Resolution
 
 
 def decide_election(
@@ -45,7 +48,7 @@ def decide_election(
     edition: Edition = CURRENT,
 ) -> list[Decision]:
     """One for each question. `steps` are those in force, in the order of the log. Raises BallotsNeeded."""
-    if edition == 1:
+    if edition == 1 and not any(traits_of(contest.question.method).has_lists for contest in contests):
         return first_edition.decide_election(contests, steps, one_office)
     proceedings = Proceedings(contests, one_office)
     for step in steps:
@@ -103,11 +106,14 @@ class Proceedings:
                 )
 
 
-def _matter(contest: Contest) -> ElectedOffice | Resolution:
-    return Resolution(contest) if traits_of(contest.question.method).is_motion else ElectedOffice(contest)
+def _matter(contest: Contest) -> Matter:
+    traits = traits_of(contest.question.method)
+    if traits.is_motion:
+        return Resolution(contest)
+    return ListOffice(contest) if traits.has_lists else ElectedOffice(contest)
 
 
-def _rule(matter: ElectedOffice | Resolution, ruling: Ruling) -> None:
+def _rule(matter: Matter, ruling: Ruling) -> None:
     if ruling.kind == "tie":
         matter.decide_tie(ruling)
     elif ruling.kind == "accepted":

@@ -30,6 +30,8 @@ OpenReason = Literal[
     "other_office",
     "no_votes",
     "no_candidate",
+    "list_exhausted",
+    "below_threshold",
 ]
 
 
@@ -117,7 +119,7 @@ class OpenTie(msgspec.Struct, frozen=True):
 
 
 class Unfilled(msgspec.Struct, frozen=True):
-    """Why these `seats` are open, and what can fill them. `detail` names the limits or offices in the way.
+    """Why these `seats` are open, and what can fill them. `detail` names the limits, offices or lists in the way.
 
     `nominate` is a further round with new candidates. `earlier_office` means that it has to be settled first.
     A position that had no rivals has no further round, and needs a `new_election`.
@@ -142,6 +144,15 @@ class FurtherCount(msgspec.Struct, frozen=True):
     result: Result | None = None
 
 
+class ListSeats(msgspec.Struct, frozen=True):
+    """A list's `seats`, including vacant ones, with their `holders`. A list without seats has no `reserves`."""
+
+    name: str
+    seats: int
+    holders: list[str]
+    reserves: list[str]
+
+
 class RoundLink(msgspec.Struct, frozen=True):
     """One round of a decision: the election's id, and the question's number there."""
 
@@ -162,7 +173,8 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True):
     keeps the seating rules of version 0.4.
 
     `seat_names` has the names of all seats, if they have any. `untried_ties`: the ties of a ranked count could fall in
-    more ways than the rules try, so the lot may have mattered.
+    more ways than the rules try, so the lot may have mattered. Only an election by lists has `lists`. Its `seats`
+    and `order` go list by list, and each list has its own reserves.
     """
 
     verdict: DecisionVerdict
@@ -184,3 +196,4 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True):
     released: list[str] = []
     seat_names: list[str] = []
     untried_ties: bool = False
+    lists: list[ListSeats] | msgspec.UnsetType = msgspec.UNSET

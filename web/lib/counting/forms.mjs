@@ -14,6 +14,7 @@ import {
   seatsRule,
   widest,
 } from "./limits.mjs";
+import { LIST_FORMS } from "./list-rules.mjs";
 
 export { readShare } from "./conditions.mjs";
 
@@ -117,4 +118,5 @@ export const FORMS = {
   star: numbers("points", 0, () => STARS),
   motion: { ...marks(() => 1), questionFlaw: motionFlaw },
   borda: { ...marks(lines), questionFlaw: bordaFlaw },
+  ...LIST_FORMS,
 };

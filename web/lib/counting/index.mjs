@@ -7,10 +7,12 @@ import { borda } from "./borda.mjs";
 import { amongQualified, baseOf, countCondition, entitled } from "./condition-counts.mjs";
 import { conditionsOf, isByHeads, isFor, listsConditions } from "./conditions.mjs";
 import { irv } from "./irv.mjs";
+import { LIST_FORMS } from "./list-rules.mjs";
 import { majorityJudgement } from "./majority.mjs";
-import { approval, plurality } from "./marks.mjs";
+import { approval, cumulative, plurality } from "./marks.mjs";
 import { meek } from "./meek.mjs";
 import { motion } from "./motion.mjs";
+import { countLists } from "./party-lists.mjs";
 import { schulze } from "./schulze.mjs";
 import { score } from "./score.mjs";
 import { star } from "./star.mjs";
@@ -33,6 +35,9 @@ export const METHODS = {
   star,
   motion,
   borda,
+  cumulative,
+  closed_list: { ...LIST_FORMS.closed_list, count: countLists },
+  open_list: { ...LIST_FORMS.open_list, count: countLists },
 };
 
 /** Numbers of candidates in the order drawn, the first preferred. */
@@ -104,6 +109,7 @@ export function countBallots(stated, given, lot, withdrawn = [], decimals = 0, c
   // The quorum is in whole votes, and the method counts without the point.
   const { option_quorum: quorum } = stated.rules;
   const question = quorum ? { ...stated, rules: { ...stated.rules, option_quorum: quorum * 10 ** decimals } } : stated;
+  if (traitsOf(question.method).hasLists) return countLists(question, given, lot, withdrawn);
   const method = METHODS[question.method];
   const count = withdrawn.length
     ? (asked, ballots, order) => countWithout(method.count, asked, ballots, order, withdrawn)

@@ -1,10 +1,11 @@
-// Plurality and approval: every mark is a vote, the most votes win.
+// Plurality, approval and cumulative votes: every mark is a vote, the most votes win.
 
 import { FORMS } from "./forms.mjs";
 import { electByVotes, result, roundEntry, seatsOf, sorted } from "./method.mjs";
 
 export const plurality = { ...FORMS.plurality, count };
 export const approval = { ...FORMS.approval, count };
+export const cumulative = { ...FORMS.cumulative, count };
 
 function count(question, ballots, lot) {
   const given = sorted(ballots, (answer) => answer.length === 0);

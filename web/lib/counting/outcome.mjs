@@ -1,8 +1,12 @@
 // What a result means (docs/reference/counting.md, "The outcome"). A node says it beside the tally; this is for a count made here.
 
 import { conditionsOf, isByHeads, isOnMainCount } from "./conditions.mjs";
-import { favoured, swayed } from "./method.mjs";
+import { listOutcomes } from "./list-outcome.mjs";
+import { favoured, sum, swayed } from "./method.mjs";
+import { exactly, percent } from "./percent.mjs";
 import { traitsOf } from "./traits.mjs";
+
+export { percent };
 
 /** One for each question of a count document, with what rests on the committee's word. */
 export const outcomesOf = (questions, tally) =>
@@ -26,9 +30,11 @@ export function outcomeOf(question, result) {
   const complete = rounds.filter(({ standing }) =>
     winners.every((winner) => standing.some(({ option }) => option === winner)),
   );
-  const deciding = complete.filter(({ standing }) => standing.some(lost)).at(-1) ?? complete.at(-1);
-  const [rival] = winners.length ? deciding.standing.filter(lost).sort((a, b) => order(b.votes, a.votes)) : [];
-  const ties = result.rounds.filter(({ tie }) => tie).map((entry) => tieOf(entry, winners));
+  const deciding = complete.filter(({ standing }) => standing.some(lost)).at(-1) ?? complete.at(-1) ?? rounds[0];
+  const hasLists = "lists" in result;
+  const [rival] =
+    winners.length && !hasLists ? deciding.standing.filter(lost).sort((a, b) => order(b.votes, a.votes)) : [];
+  const ties = result.rounds.filter(({ tie }) => tie).map((entry) => tieOf(entry, winners, hasLists));
   const outcome = {
     verdict: result.verdict ?? (winners.length ? "elected" : "nobody"),
     winners,
@@ -38,7 +44,9 @@ export function outcomeOf(question, result) {
     round: deciding.round,
     runner_up: rival?.option ?? null,
     margin,
-    by_lot: result.rounds.some((entry) => entry.tie?.broken_by === "lot" && swayed(entry, winners).length > 0),
+    by_lot: result.rounds.some(
+      (entry) => entry.tie?.broken_by === "lot" && (hasLists || swayed(entry, winners).length > 0),
+    ),
     ties,
     passed_over: passedOver(question, result),
     needed: ("whole" in result && result.rounds.at(-1).threshold) || null,
@@ -50,6 +58,7 @@ export function outcomeOf(question, result) {
       withdrawn: { ...result.withdrawn, votes: withPoint(result.withdrawn.votes, result.decimals) },
     }),
     ...(result.conditions && { conditions: conditionOutcomes(question, result) }),
+    ...(hasLists && { lists: listOutcomes(question, result) }),
     ...(result.heads && { heads: headCount(result.heads.rounds[0]) }),
   };
   return result.decimals ? outcomeWithPoint(outcome, result.decimals) : outcome;
@@ -102,23 +111,7 @@ const seatsOf = ({ rules }) => rules?.seats ?? 1;
 /** The number of all written names together that are no candidate's. */
 const otherOf = ({ options, declared = [] }, result) => (result.write_ins ? options.length + declared.length : null);
 
-const DECIMALS = 9;
-
-/** Votes, which may be a text with decimals, as a whole number of their smallest part. */
-function exactly(votes) {
-  const [whole, part = ""] = String(votes).split(".");
-  return BigInt(whole + part.padEnd(DECIMALS, "0"));
-}
-
 const order = (a, b) => Math.sign(Number(exactly(a) - exactly(b)));
-
-/** To one decimal, a half upward; but 0 only for nothing, and 100 only for all. Null without a whole. */
-export function percent(votes, whole) {
-  if (!whole) return null;
-  const [part, all] = [exactly(votes), exactly(whole)];
-  const tenths = Number((2000n * part + all) / (2n * all));
-  return (0n < part && part < all ? Math.min(Math.max(tenths, 1), 999) : tenths) / 10;
-}
 
 function roundsOf(question, result) {
   const options = standingOrder(result);
@@ -160,15 +153,16 @@ function measure(question, { ballots, blank, whole = ballots - blank }, { votes,
   if (traitsOf(method).pointsByRank) return ["points", (ballots - blank) * (rules?.points?.[0] ?? maxChoices)];
   if (finalists) return ["points", (ballots - blank) * 5];
   if (traitsOf(method).sumsScores) return ["points", (ballots - blank) * (rules?.max_score ?? 10)];
+  if (traitsOf(method).repeatsMarks) return ["votes", sum(Object.values(votes))];
   return traitsOf(method).family === "pairs"
     ? ["options_beaten", Math.max(0, Object.keys(votes).length - 1)]
     : ["votes", whole];
 }
 
-function tieOf(entry, winners) {
+function tieOf(entry, winners, betweenLists) {
   const { round, tie, eliminated } = entry;
   const leaves = tie.chosen.length > 0 && tie.chosen.every((option) => eliminated.includes(option));
-  return { round, ...tie, leaves, decisive: favoured(entry, winners).length > 0 };
+  return { round, ...tie, leaves, decisive: (betweenLists ? tie.chosen : favoured(entry, winners)).length > 0 };
 }
 
 function passedOver(question, result) {

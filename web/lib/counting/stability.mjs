@@ -5,6 +5,7 @@
 import { countCondition, countsIn, spareVotes } from "./condition-counts.mjs";
 import { fewest, isByHeads, readShare } from "./conditions.mjs";
 import { STARS } from "./forms.mjs";
+import { perCandidate } from "./list-rules.mjs";
 import { seatsOf, sum } from "./method.mjs";
 import { motionVerdict } from "./motion.mjs";
 import { traitsOf } from "./traits.mjs";
@@ -99,17 +100,18 @@ function seatsStayOpen(question, result, extra) {
   return stayOut && votesFor(votes, result.winners).every((count) => count >= least);
 }
 
+/** Returns the most that one ballot of weight 1 can add to one candidate's total. @param {Question} question */
+function mostForOne(question) {
+  const { pointsByRank, sumsScores, repeatsMarks } = traitsOf(question.method);
+  if (pointsByRank) return question.rules.points?.[0] ?? question.maxChoices ?? question.max_choices;
+  if (sumsScores) return question.rules.max_score ?? 10;
+  return repeatsMarks ? perCandidate(question) : 1;
+}
+
 /** @type {Proof} */
 function sumsHold(question, result, extra) {
   const votes = votesIn(result.rounds[0]);
-  const { method, rules, maxChoices = question.max_choices } = question;
-  const most =
-    extra *
-    (traitsOf(method).pointsByRank
-      ? (rules.points?.[0] ?? maxChoices)
-      : traitsOf(method).sumsScores
-        ? (rules.max_score ?? 10)
-        : 1);
+  const most = extra * mostForOne(question);
   const least = Math.min(...votesFor(votes, result.winners));
   const stayBehind = votesFor(votes, losersOf(question, result)).every((count) => count + most < least);
   return stayBehind && least >= needed(question, result, extra);

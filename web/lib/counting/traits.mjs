@@ -9,6 +9,8 @@ const NO_TRAITS = {
   keepsSpoiltRanks: false,
   isMotion: false,
   ticks: false,
+  repeatsMarks: false,
+  hasLists: false,
   sums: false,
   transfers: false,
   hasFinalists: false,
@@ -34,6 +36,9 @@ export const TRAITS = {
   score: { ...NO_TRAITS, marking: "points", family: "sums", sums: true, sumsScores: true, independentTotals: true },
   star: { ...NO_TRAITS, marking: "points", family: "finalists", hasFinalists: true, inRounds: true },
   borda: { ...NO_TRAITS, marking: "order", family: "sums", sums: true, pointsByRank: true },
+  cumulative: { ...NO_TRAITS, marking: "votes", family: "sums", ticks: true, repeatsMarks: true, sums: true, independentTotals: true, keepsLostVotes: true },
+  closed_list: { ...NO_TRAITS, marking: "list", family: "lists", ticks: true, hasLists: true, keepsLostVotes: true },
+  open_list: { ...NO_TRAITS, marking: "votes", family: "lists", ticks: true, repeatsMarks: true, hasLists: true, keepsLostVotes: true },
 };
 
 /** @param {string} method */

@@ -23,8 +23,14 @@ export function decide(question, counted, people) {
   const quorum = quorumOf(question.rules, people, counted.ballots);
   if (!quorum) return decided;
   const spare = quorum.reached - quorum.needed;
-  if (spare < 0) return { ...only(decided, [], "no_quorum"), quorum, margin: -spare };
+  if (spare < 0) return { ...withoutQuorum(decided), quorum, margin: -spare };
   return { ...decided, quorum, margin: Math.min(decided.margin, spare + 1) };
+}
+
+function withoutQuorum(decided) {
+  const voided = only(decided, [], "no_quorum");
+  if (!voided.lists) return voided;
+  return { ...voided, rounds: voided.rounds.map(untied), lists: voided.lists.map((list) => ({ ...list, seats: 0 })) };
 }
 
 function quorumOf({ quorum, quorum_by: by = "heads", quorum_of: of }, people, weight) {
@@ -49,6 +55,8 @@ function withAbstentions({ rules }, decided, whole) {
 export function judgeElection(question, counted, whole) {
   const { needs, none_of_these: none, ties = "lot", quota_required: needsQuota } = question.rules;
   let decided = { ...counted, verdict: counted.winners.length ? "elected" : "nobody" };
+  // The count of lists leaves a tie open by itself.
+  if (counted.lists) return counted.rounds[0].tie?.broken_by === "open" ? { ...decided, verdict: "tied" } : decided;
   if (needs) decided = byMajority(question, decided, whole);
   const isShort = decided.winners.length < seatsOf(question) && counted.ballots > counted.blank;
   if ((needsQuota || counted.conditions) && isShort) decided.verdict = "no_majority";

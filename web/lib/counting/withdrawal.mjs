@@ -13,7 +13,7 @@ import { traitsOf } from "./traits.mjs";
  */
 
 const NAMING_AN_OPTION = ["none_of_these", "drop_in_round_1"];
-const LISTS = ["one", "some", "order"];
+const LISTS = ["one", "some", "order", "votes"];
 
 /**
  * The answers to a motion are no candidates, and nor are "none of these", a default option or all other names.

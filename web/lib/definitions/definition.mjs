@@ -4,6 +4,7 @@ import { DEFINITIONS } from "../../schemes/definitions.mjs";
 import { conditionsFlaw, groupsCountedApart, isByHeads } from "../counting/conditions.mjs";
 import { FORMS } from "../counting/forms.mjs";
 import { MOST_POINTS } from "../counting/limits.mjs";
+import { listsOf } from "../counting/list-rules.mjs";
 import { seatRulesFlaw } from "../counting/seat-rules.mjs";
 import { traitsOf } from "../counting/traits.mjs";
 import { isSound } from "../cryptography/ed25519.mjs";
@@ -260,7 +261,12 @@ export function readQuestion(value) {
     extra.every((name) => OPTIONAL[name](value[name])),
     "a field is empty, or no text to show",
   );
-  const candidates = [...options, ...declared, ...(writeIns ? [OTHER] : [])];
+  const candidates = [
+    ...options,
+    ...declared,
+    ...(writeIns ? [OTHER] : []),
+    ...listsOf({ rules }).map((list) => list?.name),
+  ];
   const other = writeIns ? options.length + declared.length : null;
   const question = {
     text,
@@ -278,6 +284,7 @@ export function readQuestion(value) {
   };
   checkQuestion(question);
   demand(!value.shuffle || !traitsOf(method).isMotion, "a motion is shuffled");
+  demand(!value.shuffle || !traitsOf(method).hasLists, "lists are shuffled");
   return { ...question, fullText: value.full_text ?? "", shuffle: value.shuffle ?? false };
 }
 

@@ -17,6 +17,7 @@ export function personOf(oneOffice, name) {
  * @param {{names: string[]}[]} [unopposed]
  */
 export function isOneOffice(value, questions, unopposed = []) {
+  if (questions.some(({ method }) => traitsOf(method).hasLists)) return false;
   const asked = questions.filter(({ method }) => !traitsOf(method).isMotion);
   const ballots = asked.map(({ options, declared }) => [...options, ...declared]);
   if (value !== true && !isListOfPeople(value, ballots)) return false;

@@ -65,7 +65,10 @@ export function readPaper(data) {
 /** Whether an online ballot could have this answer. @param {any} question As a definition has it. @param {Answer} answer */
 export const isAnswer = (question, answer) =>
   textsFit(question, answer) &&
-  FORMS[/** @type {keyof typeof FORMS} */ (question.method)].isAnswer(question, answer.filter(isInt));
+  FORMS[/** @type {keyof typeof FORMS} */ (question.method)].isAnswer(
+    question,
+    /** @type {number[]} */ (answer.filter(isInt)),
+  );
 
 /** @param {QuestionCount} count */
 export const ballotsIn = ({ answers, spoilt }) => answers.reduce((sum, { ballots }) => sum + ballots, spoilt);

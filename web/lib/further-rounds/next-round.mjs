@@ -28,6 +28,7 @@ export function canContinue(counts, decision) {
   const { verdict, ties } = decision;
   if (traitsOf(method).isMotion)
     return verdict === "not_carried" ? "further_rounds" in rules : ["tied", ...REPEATED].includes(verdict);
+  if (traitsOf(method).hasLists) return false;
   if (verdict === "waiting" || ties.some(({ about, decidable }) => decidable && about === "runoff")) return false;
   return decision.open_seats > 0 || ordersTerms(decision);
 }
@@ -78,6 +79,7 @@ export function ballotFor(counts, decision, names) {
   });
   const { text, fullText } = latest;
   const maxChoices = choices(model, open, options.length);
+  if ("per_candidate" in rules) rules.per_candidate = Math.min(rules.per_candidate, maxChoices);
   return { ...model, text, fullText, options, candidates: options, declared: [], writeIns: 0, maxChoices, rules };
 }
 
@@ -151,8 +153,7 @@ function openTerms(question, { seats }) {
 /** Where a voter had a mark for each seat, that stays so. @param {Question} question @param {number} seats @param {number} options */
 function choices({ method, maxChoices, rules }, seats, options) {
   if (METHODS[/** @type {keyof typeof METHODS} */ (method)].form !== "list") return options;
-  return Math.min(
-    traitsOf(method).marking === "some" && maxChoices === (rules.seats ?? 1) ? seats : maxChoices,
-    options,
-  );
+  const { marking, repeatsMarks } = traitsOf(method);
+  const marks = ["some", "votes"].includes(marking) && maxChoices === (rules.seats ?? 1) ? seats : maxChoices;
+  return repeatsMarks ? marks : Math.min(marks, options);
 }

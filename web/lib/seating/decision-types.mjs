@@ -17,11 +17,12 @@ import { except, setKey } from "./ties.mjs";
  * @typedef {{seats: number, reason: string, next_step: string, detail: string}} Unfilled
  * @typedef {{without: string[], candidates: string[], votes: (number | string)[], decimals: number, round: number,
  *   result: Result | null}} FurtherCount
+ * @typedef {{name: string, seats: number, holders: string[], reserves: string[]}} ListSeats
  * @typedef {{verdict: string, seats: Seat[], open_seats: number, passed_over: PassedOver[], reserves: string[],
  *   recounts: FurtherCount[], order: string[][], tie: OpenTie | null, by_lot: boolean, by_ruling: boolean,
  *   differs: boolean, rounds: {election: string, question: number}[], ties: OpenTie[], unfilled: Unfilled[],
- *   eligible: string[], runoff: string[], released: string[], seat_names: string[], untried_ties: boolean}} Decision
- *   As the API shows it.
+ *   eligible: string[], runoff: string[], released: string[], seat_names: string[], untried_ties: boolean,
+ *   lists?: ListSeats[]}} Decision As the API shows it.
  */
 
 /** A decision whose other fields are empty. @param {Partial<Decision> & {verdict: string}} fields @returns {Decision} */

@@ -4,6 +4,7 @@
 import { traitsOf } from "../counting/traits.mjs";
 import { CURRENT } from "./editions.mjs";
 import { decideElection as byFirstEdition } from "./first-edition/decision.mjs";
+import { ListOffice } from "./list-office.mjs";
 import { ElectedOffice } from "./office.mjs";
 import { NO_OTHER_OFFICES, Scenarios } from "./other-offices.mjs";
 import { Resolution } from "./resolution.mjs";
@@ -16,6 +17,7 @@ import { within } from "./ties.mjs";
  * @typedef {import("./decision-types.mjs").LaterRound} LaterRound
  * @typedef {import("./decision-types.mjs").Ruling} Ruling
  * @typedef {import("./decision-types.mjs").Step} Step
+ * @typedef {ElectedOffice | ListOffice | Resolution} Matter
  */
 
 /**
@@ -25,7 +27,8 @@ import { within } from "./ties.mjs";
  * @returns {Decision[]}
  */
 export function decideElection(contests, steps = [], oneOffice = false, { edition = CURRENT } = {}) {
-  if (edition === 1) return byFirstEdition(contests, steps, oneOffice);
+  const hasLists = contests.some(({ question }) => traitsOf(question.method).hasLists);
+  if (edition === 1 && !hasLists) return byFirstEdition(contests, steps, oneOffice);
   const matters = contests.map(matterOf);
   const ruled = new Set();
   fill(matters, oneOffice);
@@ -40,9 +43,13 @@ export function decideElection(contests, steps = [], oneOffice = false, { editio
 }
 
 /** @param {Contest} contest */
-const matterOf = (contest) => new (traitsOf(contest.question.method).isMotion ? Resolution : ElectedOffice)(contest);
+function matterOf(contest) {
+  const { isMotion, hasLists } = traitsOf(contest.question.method);
+  if (isMotion) return new Resolution(contest);
+  return hasLists ? new ListOffice(contest) : new ElectedOffice(contest);
+}
 
-/** @param {ElectedOffice | Resolution} matter @param {Step} step */
+/** @param {Matter} matter @param {Step} step */
 function apply(matter, step) {
   if ("contest" in step) matter.addRound(step.contest);
   else if ("name" in step) matter.depart({ name: step.name, reason: "withdrawn", detail: "" });
@@ -54,7 +61,7 @@ function apply(matter, step) {
 
 /**
  * In ballot order, and again if somebody was seated, since she is then no longer available for an earlier office.
- * @param {(ElectedOffice | Resolution)[]} matters @param {OneOffice} oneOffice
+ * @param {Matter[]} matters @param {OneOffice} oneOffice
  */
 function fill(matters, oneOffice, again = false) {
   const seated = () => JSON.stringify(matters.map(({ holders }) => holders));

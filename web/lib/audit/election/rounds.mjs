@@ -55,6 +55,8 @@ function aRoundContinuesContestsOfTheRoundBefore({ state, event, election: { fix
       other && traitsOf(own.method).isMotion === traitsOf(other.method).isMotion,
       "there is no such question to continue",
     );
+    const hasLists = traitsOf(own.method).hasLists || traitsOf(other.method).hasLists;
+    ensureFixed(!hasLists, "an election by lists has no further round, and cannot be one");
   }
 }
 

@@ -56,6 +56,8 @@ function aCandidateAcceptsOrLeaves({ event, election }) {
   const saysMore =
     event.chosen.length > 0 || (event.new_vote && (SEAT_KEEPING.includes(event.kind) || !question || nominee));
   ensure(!saysMore, "count", "RuledWrongly", "the rules say who moves up");
+  const isListVacancy = event.new_vote && traitsOf(question.method).hasLists;
+  ensure(!isListVacancy, "count", "RuledWrongly", "a seat that was won by a list goes to its next candidate");
   const canHaveTie = question && !nominee && election.fixed;
   ensure(event.kind !== "conceded" || canHaveTie, "count", "RuledWrongly", "it can have no tie about terms");
 }
