@@ -68,6 +68,7 @@ export function winningSentences(question, inMeeting = false, inFull = false) {
   const yesNo = isYesNo(question) && t("rule.yes_no", { name: question.options[0] });
   const sentences = [
     ...countingSentences(question),
+    ...listSentences(rules),
     yesNo,
     majoritySentence({ method, rules }, inMeeting) || (!yesNo && mostVotes),
     countedBy(rules),
@@ -92,7 +93,8 @@ export function tieMessage(question) {
   const { method, rules = {} } = question;
   if (isYesNo(question)) return "";
   if (traitsOf(method).isMotion) return rules.ties ? "rule.ties.decide" : "";
-  return TIE_MESSAGES[rules.ties ?? "lot"];
+  const { ties = "lot" } = rules;
+  return ties === "lot" && traitsOf(method).hasLists ? "rule.ties.lists" : TIE_MESSAGES[ties];
 }
 
 /** Says all the rules of a question that its method does not. @param {any} question */
@@ -117,11 +119,24 @@ function countingSentences({ method, options, rules = {}, max_choices: ranks, ma
       "none_of_these" in rules &&
       !rules.none_of_these_eliminated &&
       t("rule.none.stays", { name: noneLabel({ options, rules }) }),
+    rules.per_candidate < maxChoices && t("rule.per_candidate", { number: rules.per_candidate }),
     rules.unranked === "no_opinion" && t("rule.no_opinion"),
     rules.default_option && t("rule.default", { name: rules.default_option }),
     rules.option_quorum && t("rule.default.quorum", { number: rules.option_quorum }),
     ...Object.entries(rules.ratios ?? {}).map(([name, value]) => t("rule.ratio", { name, ratio: ratio(value) })),
   ];
+}
+
+const FORMULA_NAMES = { dhondt: "D’Hondt", sainte_lague: "Sainte-Laguë" };
+
+/** Says how lists share the seats, and nothing for other methods. @param {any} rules @returns {string[]} */
+export function listSentences({ formula, threshold, exhausted, larger_first: isLargerFirst }) {
+  return [
+    formula && t("rule.formula", { formula: FORMULA_NAMES[formula] ?? t("rule.formula.remainder") }),
+    threshold && t("rule.threshold", { needs: amount(threshold) }),
+    exhausted && t(`rule.exhausted.${exhausted}`),
+    isLargerFirst && t("rule.larger_first"),
+  ].filter(Boolean);
 }
 
 /** @param {any} rules @param {boolean} inMeeting */
