@@ -13,7 +13,7 @@ from ballot.voting.definitions.definition import DefinitionError, Question, chec
 from ballot.voting.seating.decision import decide_election
 from tests.support.decisions import contest
 from tests.support.guide import ROOT, try_section
-from tests.support.histories import random_history
+from tests.support.histories import random_history, random_list_history
 from tests.support.statements import record_of
 from tests.test_layout import product_code
 
@@ -79,7 +79,7 @@ def stated(history, prefix):
 
 @pytest.mark.slow
 def test_every_method_gives_the_same_decision_and_sentences_under_a_second_name(monkeypatch):
-    histories = [random_history(seed) for seed in range(200)]
+    histories = [random_history(seed) for seed in range(200)] + [random_list_history(seed) for seed in range(30)]
     assert {counted.question.method for history in histories for counted in history.contests} == set(METHODS)
     for name in list(METHODS):
         monkeypatch.setitem(METHODS, f"copy_of_{name}", METHODS[name])

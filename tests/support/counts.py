@@ -9,6 +9,7 @@ from ballot.voting.counting import METHODS, NO_SEED, Tally
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.counting.lot import Lot
 from ballot.voting.counting.method import NO_NUMBER, Answer, Form
+from ballot.voting.counting.traits import traits_of
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.definitions.question import Question
 
@@ -17,7 +18,8 @@ Ballots = list[tuple[Answer, int]]
 IN_ORDER: Lot = tuple(range(300))
 """A lot that happens to prefer whoever is listed first."""
 
-ELECTING = [method for method in METHODS if method != "motion"]
+ELECTING = [method for method in METHODS if method != "motion" and not traits_of(method).has_lists]
+"""The methods in which candidates compete with each other. Lists have tests of their own."""
 
 GRADES = ["Excellent", "Good", "Fair", "Poor"]
 
@@ -79,6 +81,8 @@ def papers(text: str, options: str, read: Callable[[str, str], Answer]) -> Ballo
 def answers(asked: Question) -> st.SearchStrategy[Answer]:
     """Any valid answer, blank ones too."""
     form, options = METHODS[asked.method].form, len(asked.options)
+    if traits_of(asked.method).repeats_marks:
+        return st.lists(st.integers(0, options - 1), max_size=asked.max_choices).map(sorted).map(tuple)
     if form is Form.LIST:
         return st.lists(st.integers(0, options - 1), max_size=asked.max_choices, unique=True).map(tuple)
     low, high = {

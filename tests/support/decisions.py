@@ -14,6 +14,7 @@ from ballot.voting.definitions.question import DefinitionError, Question
 from ballot.voting.seating.contest import Contest
 from ballot.voting.seating.decision_types import Ruling
 from tests.support.counts import GRADES, letters, papers, ranks
+from tests.support.party_lists import random_list_question, random_marks
 
 ROLL = Electorate(100, 100)
 BOUNDS = [
@@ -56,6 +57,8 @@ def holders(decision):
 
 def random_contest(rng, method, text="?", *, names=None, has_seat_rules=True):
     """With few votes, so that ties are common."""
+    if traits_of(method).has_lists:
+        return random_vote(rng, random_list_question(rng, method, text, names))
     names = list("YNA") if method == "motion" else names or sorted(rng.sample("ABCDEF", rng.randint(2, 5)))
     grades = GRADES if METHODS[method].form is Form.GRADES else []
     while True:
@@ -103,7 +106,12 @@ def _thresholds(rng, method, names):
     if method == "schulze" and rng.random() < 0.3:
         ratios = {names[0]: rng.choice((2, "3/2"))}
         rules |= {"default_option": "Nobody"} | _sometimes(rng, option_quorum=(0.5, 2), ratios=(0.5, ratios))
-    own = {"schulze": {"unranked": "no_opinion"}, "stv": {"quota_required": True}, "borda": {"points": [5, 2]}}
+    own = {
+        "schulze": {"unranked": "no_opinion"},
+        "stv": {"quota_required": True},
+        "borda": {"points": [5, 2]},
+        "cumulative": {"per_candidate": 2},
+    }
     return rules | (own.get(method, {}) if rng.random() < 0.3 else {})
 
 
@@ -129,6 +137,8 @@ def _answer(rng, question, form):
     options = len(question.options)
     if rng.random() < 0.08:
         return ()
+    if traits_of(question.method).repeats_marks or traits_of(question.method).has_lists:
+        return random_marks(rng, question)
     if form is Form.LIST:
         return tuple(rng.sample(range(options), rng.randint(1, question.max_choices)))
     numbers = {Form.RANKS: (-1, 1, min(2, options), options), Form.POINTS: (-1, 0, 3, 5), Form.GRADES: (-1, 0, 1, 2)}[

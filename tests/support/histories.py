@@ -5,13 +5,18 @@ from dataclasses import dataclass, field, replace
 
 from ballot.voting.counting import METHODS
 from ballot.voting.counting.seat_rules import candidates_of, limits_of
+from ballot.voting.counting.traits import traits_of
 from ballot.voting.further_rounds.second_round import next_question
 from ballot.voting.seating.decision import Proceedings, decide_election
 from ballot.voting.seating.decision_types import LaterRound, NewContest, Ruling, Withdrawal
 from ballot.voting.seating.editions import CURRENT
+from tests.support.counts import ELECTING
 from tests.support.decisions import random_contest, random_vote
+from tests.support.party_lists import LIST_METHODS
 
-USUAL_METHODS = [*METHODS, "plurality", "plurality", "approval", "irv", "stv"]
+FIRST_METHODS = [method for method in METHODS if traits_of(method).since < 8]
+USUAL_METHODS = [*FIRST_METHODS, "plurality", "plurality", "approval", "irv", "stv"]
+LATER_METHODS = [method for method in ELECTING if method not in FIRST_METHODS]
 
 
 @dataclass
@@ -66,15 +71,38 @@ def withdrawn(contest):
 
 def random_history(seed, edition=CURRENT):
     rng = random.Random(seed)
-    contests = [_contest(rng, number) for number in range(rng.choice((1, 1, 1, 2, 2, 3)))]
+    # Only some seeds draw the later methods, so that the rare elections that tests name by seed stay as they are.
+    methods = USUAL_METHODS + LATER_METHODS * 5 if seed % 5 == 1 else USUAL_METHODS
+    contests = [_contest(rng, number, methods) for number in range(rng.choice((1, 1, 1, 2, 2, 3)))]
     history = History(seed, edition, contests, one_office=rng.random() < 0.8)
     for _ in range(rng.randrange(6)):
         history.add(_step(rng, history))
     return history
 
 
-def _contest(rng, number):
-    contest = random_contest(rng, method := rng.choice(USUAL_METHODS), f"Office {number}")
+def random_list_history(seed):
+    """Returns one election by lists, with rulings on its ties, and with people who accept or leave.
+
+    Every fourth one begins with an open tie.
+    """
+    rng = random.Random(seed)
+    contest = random_contest(rng, rng.choice(LIST_METHODS), "Council")
+    while seed % 4 == 0 and contest.result.get("verdict") != "tied":
+        contest = random_contest(rng, rng.choice(LIST_METHODS), "Council")
+    history = History(seed, CURRENT, [contest], one_office=False)
+    for _ in range(rng.randrange(6)):
+        [decision] = history.states[-1]
+        tied = decision.tie.candidates if decision.tie else []
+        if tied and rng.random() < 0.5:
+            history.add(Ruling(0, "tie", tied, rng.sample(tied, rng.randint(1, len(tied) - 1))))
+        else:
+            name = rng.choice([seat.name for seat in decision.seats] * 2 + tied * 3 + contest.question.options)
+            history.add(Ruling(0, rng.choice(("accepted", "declined", "declined", "ineligible", "resigned")), [name]))
+    return history
+
+
+def _contest(rng, number, methods=USUAL_METHODS):
+    contest = random_contest(rng, method := rng.choice(methods), f"Office {number}")
     return replace(contest, nominee=rng.choice(["", *"BCD"])) if method == "motion" else contest
 
 

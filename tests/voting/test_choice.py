@@ -20,7 +20,11 @@ def questions_and_answers(draw: st.DrawFn) -> tuple[list[Question], list[list[in
     for _ in range(draw(st.integers(1, 4))):
         asked = question(draw(st.sampled_from(ELECTING)), draw(st.integers(1, 100)))
         answer: list[int | str] = list(draw(answers_to(asked)))
-        if METHODS[asked.method].form is Form.LIST and asked.method != "borda" and draw(st.booleans()):
+        if (
+            METHODS[asked.method].form is Form.LIST
+            and asked.method not in ("borda", "cumulative")
+            and draw(st.booleans())
+        ):
             asked = msgspec.structs.replace(asked, write_ins=draw(st.integers(1, min(asked.max_choices, 10))))
             for place in range(min(len(answer), asked.write_ins)):
                 answer[place] = draw(st.sampled_from(["jane doe", "x" * 64, "é" * 32]))

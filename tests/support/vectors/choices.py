@@ -12,6 +12,7 @@ from ballot.voting.definitions.definition import DefinitionError, decode_definit
 from ballot.voting.definitions.question import Question
 from ballot.voting.write_in import normal_form
 from tests.support.counts import GRADES
+from tests.support.party_lists import LIST_METHODS
 from tests.support.vectors.codes import ORGANISER
 from tests.support.vectors.fixed import accepts
 from tests.world.election import election_log
@@ -158,6 +159,8 @@ def _definition(name: str, data: bytes) -> dict[str, Any]:
 
 
 OPTIONS = ["Ada", "Bo", "Cy"]
+LISTS = [{"name": "Harbour", "candidates": ["Bo", "Ada"]}, {"name": "Meadow", "candidates": ["Cy"]}]
+LIST_RULES = {"lists": LISTS, "formula": "dhondt", "exhausted": "vacant"}
 QUESTIONS = {
     "plurality": Question("?", "plurality", OPTIONS, 1),
     "approval": Question("?", "approval", OPTIONS, 2),
@@ -170,6 +173,9 @@ QUESTIONS = {
     "meek": Question("?", "meek", OPTIONS, 2, write_ins=1),
     "star": Question("?", "star", OPTIONS, 3),
     "motion": Question("?", "motion", ["Yes", "No", "Abstain"], 1),
+    "cumulative": Question("?", "cumulative", OPTIONS, 4, {"per_candidate": 2}),
+    "closed_list": Question("?", "closed_list", OPTIONS, 1, LIST_RULES),
+    "open_list": Question("?", "open_list", OPTIONS, 1, LIST_RULES | {"list_votes": True}),
 }
 ANSWERS: list[list[Any]] = [
     *([], [0], [2, 0], [0, 1, 2], [-1, -1, -1], [-1], [-2], [3], [0, 0], [1, 1, 3], [4, 1, 1], [0, 3, -1], [0, 10, 5]),
@@ -181,6 +187,12 @@ ANSWERS: list[list[Any]] = [
 def choices() -> dict[str, Any]:
     given = [(method, document.encode({"answers": [answer]})) for method in METHODS for answer in ANSWERS]
     other = [b"", b"{}", b'{"answers":[]}', b'{"answers":[[0],[0]]}', b'{"answers":[[true]]}', b'{"answers":[0]}']
+    heaped = [[4], [5], [3, 4], [0, 0, 0], [0, 0, 2, 2], [0, 2, 0], [0, 0, 1, 1, 2]]
+    given += [
+        (method, document.encode({"answers": [answer]}))
+        for method in ("cumulative", *LIST_METHODS)
+        for answer in heaped
+    ]
     cases = [
         {"method": method, "choice": data, "valid": accepts(InvalidChoice, decode_choice, [QUESTIONS[method]], data)}
         for method, data in [*given, *(("irv", data) for data in other)]

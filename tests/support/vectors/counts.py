@@ -14,6 +14,8 @@ from ballot.voting.counting.traits import traits_of
 from ballot.voting.counting.withdrawal import can_withdraw
 from ballot.voting.definitions.question import Question
 from tests.support.counts import ELECTING, GRADES
+from tests.support.decisions import random_contest
+from tests.support.party_lists import LIST_METHODS, random_marks
 
 Ballots = Sequence[tuple[Sequence[int | str], int]]
 OF_EACH = 12
@@ -31,12 +33,15 @@ def lots() -> dict[str, Any]:
 
 def counts(of_each: int = OF_EACH, seed: int = 1) -> dict[str, Any]:
     random = Random(seed)
-    first = [method for method in METHODS if method != "borda"]  # It came later, and must not change their cases.
+    first = [method for method in METHODS if traits_of(method).since == 1]  # Later ones must not change their cases.
     electing = [method for method in first if method in ELECTING]
     cases = [_case(method, random) for method in first for _ in range(of_each)]
     cases += [_case(method, random, conditions=True) for method in electing for _ in range(of_each)]
     cases += [_with_withdrawals(method, random) for method in electing for _ in range(of_each)]
     cases += [_case("borda", random, conditions=bool(number % 2)) for number in range(of_each)]
+    cases += [
+        _with_lists_or_heaps(method, random) for method in ("cumulative", *LIST_METHODS) for _ in range(2 * of_each)
+    ]
     about = (
         "`result` of one question, from its `ballots` as [answer, weight]; the lot is that of question 0 under `seed`"
         "; `roll` is there for verdicts, and `withdrawn` has the candidates who have withdrawn"
@@ -62,6 +67,13 @@ def _with_withdrawals(method: str, random: Random) -> dict[str, Any]:
     count = random.choice([1, 1, 1, 2, len(candidates) - 1, len(candidates)])
     withdrawn = sorted(random.sample(candidates, max(0, min(count, len(candidates)))))
     return case_of(method, asked, ballots, random.randbytes(32), withdrawn)
+
+
+def _with_lists_or_heaps(method: str, random: Random) -> dict[str, Any]:
+    question = random_contest(random, method, has_seat_rules=False).question
+    ballots = [(random_marks(random, question), random.randint(1, 3)) for _ in range(random.choice([0, 2, 4, 8, 20]))]
+    withdrawn = [option for option in range(len(question.options)) if random.random() < 0.1]
+    return case_of(method, question, ballots, random.randbytes(32), withdrawn)
 
 
 def case_of(name: str, asked: Question, ballots: Ballots, seed: bytes, withdrawn: Sequence[int] = ()) -> dict[str, Any]:

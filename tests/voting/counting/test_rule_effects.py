@@ -15,6 +15,8 @@ from ballot.voting.seating.workable import check_effects, check_limits
 from tests.support.decisions import contest, random_contest
 
 SURVEYED, MOST_TRIED = 150, 5000
+NOT_COMPARED = {"things", "per_candidate", "list_votes", "lists", "formula", "exhausted"}
+"""These are about wording or about what a ballot may say, or cannot be left out."""
 
 
 def accepted_contests(method):
@@ -40,7 +42,7 @@ def test_every_rule_that_a_contest_accepts_can_change_its_decision(method):
     stated, effective = set(), set()
     for number, counted in enumerate(accepted_contests(method)):
         question = counted.question
-        for rule in question.rules.keys() - effective - {"things"}:  # That is about wording, and other questions.
+        for rule in question.rules.keys() - effective - NOT_COMPARED:
             without = replace(question, rules={name: value for name, value in question.rules.items() if name != rule})
             if rule == "replacement" and is_recounted(without) == is_recounted(question):
                 continue  # It states the method's default.

@@ -1,7 +1,7 @@
 """`could_change` never says no where some marking of the further ballots changes the outcome."""
 
 import json
-from itertools import combinations, permutations, product
+from itertools import combinations, combinations_with_replacement, permutations, product
 from random import Random
 
 import msgspec
@@ -9,10 +9,12 @@ import pytest
 
 from ballot.voting.counting import METHODS, Tally
 from ballot.voting.counting.conditions import Electorate
+from ballot.voting.counting.cumulative import per_candidate
 from ballot.voting.counting.method import Form
 from ballot.voting.counting.stability import could_change
 from ballot.voting.definitions.definition import DefinitionError, Question, check_questions
 from tests.support import node
+from tests.support.counts import ELECTING
 
 ROLL = Electorate(40, 40)
 RULES = {
@@ -25,6 +27,7 @@ RULES = {
     "batch_elimination": [True],
     "drop_in_round_1": [1],
     "max_score": [2],
+    "per_candidate": [2],
 }
 
 
@@ -43,8 +46,11 @@ def question_of(method, random):
 def answers_to(question):
     method = METHODS[question.method]
     if method.form is Form.LIST:
-        ordered = combinations if question.method == "approval" else permutations
-        return [answer for size in range(question.max_choices + 1) for answer in ordered(range(3), size)]
+        ordered = {"approval": combinations, "cumulative": combinations_with_replacement}.get(
+            question.method, permutations
+        )
+        answers = [answer for size in range(question.max_choices + 1) for answer in ordered(range(3), size)]
+        return [answer for answer in answers if all(answer.count(mark) <= per_candidate(question) for mark in answer)]
     numbers = method.numbers(question)
     return [(), *product({numbers[0], numbers[len(numbers) // 2], numbers[-1]}, repeat=3)]
 
@@ -71,7 +77,7 @@ def cases(method, count):
         yield question, online, counted(question, online), counted(question, online + paper), len(paper)
 
 
-@pytest.mark.parametrize("method", METHODS)
+@pytest.mark.parametrize("method", [*ELECTING, "motion"])
 def test_no_means_that_no_other_ballots_change_the_outcome(method):
     random, proven = Random(1), 0
     for question, online, without, final, extra in cases(method, 60):
@@ -88,7 +94,7 @@ def test_no_means_that_no_other_ballots_change_the_outcome(method):
 
 
 def test_the_second_verifier_says_the_same(tmp_path):
-    asked = [case for method in METHODS for case in cases(method, 40)]
+    asked = [case for method in [*ELECTING, "motion"] for case in cases(method, 40)]
     fields = [[msgspec.to_builtins(question) | {"other": None}, *rest] for question, _, *rest in asked]
     (tmp_path / "cases.json").write_text(json.dumps(fields))
     [answers] = node.evaluate(f"""

@@ -3,13 +3,14 @@
 import msgspec
 import pytest
 
-from ballot.voting.counting import METHODS, NO_SEED, Tally
+from ballot.voting.counting import NO_SEED, Tally
 from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.counting.withdrawal import still_standing
 from ballot.voting.counting.words import headline, remarks
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.definitions.question import About, Question
 from ballot.voting.further_rounds.second_round import second_round
+from tests.support.counts import ELECTING
 from tests.support.vectors.counts import counts
 
 NAMES = ["Ada", "Bo", "Cy", "Di"]
@@ -108,7 +109,7 @@ def test_a_repeat_leaves_out_whoever_withdrew_and_keeps_what_belongs_to_the_othe
     assert still_standing([reworded], held, {0: {1}})[0].options == ["Cy", "Eve"]
 
 
-@pytest.mark.parametrize("method", sorted(METHODS.keys() - {"motion"}))
+@pytest.mark.parametrize("method", ELECTING)
 @pytest.mark.parametrize("withdrawn", [{0}, {0, 1, 3}])
 def test_what_is_left_of_a_question_can_be_put_on_a_ballot(method, withdrawn):
     grades = ["Good", "Poor"] if method == "majority_judgement" else []

@@ -22,7 +22,7 @@ from tests.support.decision_properties import (
     the_seats_are_those_of_the_slow_reference,
 )
 from tests.support.decisions import contest, random_contest
-from tests.support.histories import History, random_history
+from tests.support.histories import History, random_history, random_list_history
 
 RARE_SEEDS = (26840, 37458, 46534, 88587)
 
@@ -53,6 +53,7 @@ def test_the_winner_of_a_star_final_stays_ahead_of_a_finalist_whom_the_lot_prefe
 
 def test_the_generated_elections_meet_every_reason_and_every_kind_of_tie():
     decisions = [decision for history in histories() for _, decision in history.offices()]
+    decisions += [random_list_history(seed).states[-1][0] for seed in range(200)]
     assert {unfilled.reason for own in decisions for unfilled in own.unfilled} == set(get_args(OpenReason))
     assert {tie.about for own in decisions for tie in own.ties} == set(get_args(TieSubject))
     assert any(own.released for own in decisions)
