@@ -220,6 +220,7 @@ bench: $(STAMP) ## measure the ledger beside etcd, casts over HTTP, audit, tally
 	$(BIN)/python -m bench.rebuild --check
 	$(BIN)/python -m bench.events --check
 	$(BIN)/python -m bench.tally
+	$(BIN)/python -m bench.party_lists --check
 	$(BIN)/python -m bench.mail
 	$(BIN)/python -m bench.meeting --check
 	$(BIN)/python -m bench.meeting.business --check

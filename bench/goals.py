@@ -25,6 +25,7 @@ FAILED = "FAILED"
 NEW_LEADERS = "changes of the leader that nobody forced"
 ADDED_WAIT = "the wait that an action adds to a ballot, s"
 GROWTH = "growth of an action, of that of the roll"
+OPEN_LIST = "the count of an open list, of that of approval"
 GOALS = {
     "appends, of etcd's rate, clients: 1": Goal(0.3, is_guard=True),
     "appends, of etcd's rate, clients: 64": Goal(1.0, is_guard=True),
@@ -54,6 +55,7 @@ GOALS = {
     "a filtered page, longest log by shortest": Goal(2, more_is_better=False),
     "ballots, of the rate without subscribers: 50": Goal(0.9),
     "processor time, ms a second, status streams: 50": Goal(100, more_is_better=False),
+    OPEN_LIST: Goal(2, more_is_better=False),
     ADDED_WAIT: Goal(1, more_is_better=False, is_guard=True),
     GROWTH: Goal(2, more_is_better=False, is_guard=True),
     NEW_LEADERS: Goal(0, more_is_better=False, is_guard=True),
