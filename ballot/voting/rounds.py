@@ -133,6 +133,9 @@ def require_due(standing: ContestStanding, voted_on: set[RoundLink]) -> None:
         raise Denied("SecondRoundExists", "a further round on this question is under way: finish or cancel it first")
     if standing.can_continue:
         return
+    if standing.decision.lists:
+        detail = "an election by lists has no further round: a ruling settles a tie, and a new election fills a vacancy"
+        raise Denied("NoSecondRound", detail, cause="lists_have_no_round")
     if standing.decision.verdict == "waiting":
         raise Denied("NoSecondRound", "an earlier office has to be settled first", cause="round_awaits_office")
     if any(tie.about == "runoff" for tie in standing.decision.ties):

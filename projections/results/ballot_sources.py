@@ -26,6 +26,7 @@ from ...voting.definitions.draft import (
     without_contests,
 )
 from ...voting.election.book import Denied
+from ...voting.election.drafts import AmendElection
 from ...voting.election.meetings import MeetingBegan
 from ...voting.election.nominations import ACCEPTED, BallotFilled
 from ...voting.election.vote_opening import OpenMeetingVote
@@ -233,13 +234,20 @@ class LeaderCheck(NamedTuple):
         return Refusal(PENDING, "the draft or its nominations are changing: try again")
 
 
+def _may_join_lists_and_one_office(row: ElectionRow, draft: bytes) -> bool:
+    if row.is_meeting:
+        return b'"one_office":' in draft
+    return row.meeting is not None and b'"lists":' in draft
+
+
 async def leader_check(connection: Connection, private: PrivateReader, command: Checked) -> LeaderCheck | None:
-    """None if the command has nothing to do with nominations, a derived ballot or those who are unopposed."""
+    """None if the command has nothing to do with nominations, a derived ballot, the unopposed or one office each."""
     row, draft = await queries.election(connection, command.election), draft_in(command)
     if (
         draft
         and not is_derived(draft)
         and not (isinstance(command, OpenMeetingVote) and b'"across_meeting":' in draft)
+        and not (row and isinstance(command, AmendElection) and _may_join_lists_and_one_office(row, draft))
         and not (row and await nominations.call(connection, row.meeting or row.election))
     ):
         return None

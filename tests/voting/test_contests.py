@@ -16,11 +16,14 @@ from ballot.voting.contests.from_questions import contest_of
 from ballot.voting.contests.model import Detail, DraftCandidate, DraftContest, Nominations, NominationTerms, Nominee
 from ballot.voting.contests.sources import BallotSources, StoredDraft
 from ballot.voting.counting import METHODS
+from ballot.voting.counting.traits import traits_of
 from ballot.voting.definitions.draft import (
     DraftChange,
     ElectionDraft,
     amended,
+    body_of,
     decode_draft,
+    draft_of,
     encode_ballot,
     encode_draft,
     with_contests,
@@ -198,7 +201,7 @@ def attempted_draft(rng):
     for number in range(rng.randint(1, 3)):
         question = decisions.random_contest(rng, rng.choice(sorted(METHODS)), f"Office {number}").question
         contests.append(contest := replace(contest_of(question), id=f"c{number}"))
-        if question.method != "motion" and rng.random() < 0.6:
+        if question.method != "motion" and not contest.has_lists and rng.random() < 0.6:
             people = filter(contest.is_person, contest.candidates)
             nominees[contest.id] = [
                 nominee(own.name, firm=rng.choice(["", "x", "y"]))._replace(id=own.id) for own in people
@@ -249,6 +252,35 @@ def rules_and_winners(draft, seed):
 def test_rewording_respelling_and_translating_change_no_rule_and_no_winner(seed):
     draft, nominations = random_draft(rng := random.Random(seed))
     assert list(rules_and_winners(reworded(draft, nominations, rng), seed)) == list(rules_and_winners(draft, seed))
+
+
+@pytest.mark.parametrize("method", ["cumulative", "closed_list", "open_list"])
+@pytest.mark.parametrize("seed", range(60))
+def test_corrections_copies_and_files_keep_seats_votes_and_the_order_of_lists(method, seed):
+    rng = random.Random(seed)
+    question = decisions.random_contest(rng, method, has_seat_rules=False).question
+    question = replace(question, rules={rule: value for rule, value in question.rules.items() if rule != "replacement"})
+    as_questions = amended(EMPTY, DraftChange(questions=[question]))
+    original = rng.choice([as_questions, with_contests(EMPTY, [replace(contest_of(question), id="c1")])])
+    withdrawn = {option for option in range(len(question.options)) if rng.random() < 0.3}
+    names = [name for option, name in enumerate(question.options) if option not in withdrawn]
+    lists = [
+        entry | {"candidates": members}
+        for entry in question.rules.get("lists", ())
+        if (members := [name for name in entry["candidates"] if name in names])
+    ]
+    sources = BallotSources(ID, None, CallText([], "elected"), {ID: StoredDraft(original)}, [], 0)
+    source = Original(ID, original, sources, {0: withdrawn})
+    drafts = [new_draft(source, "correction", change) for change in (None, DraftChange(questions=[question]))]
+    drafts += [copy := new_draft(source, "copy"), draft_of(body_of(copy))]
+    for draft in drafts:
+        if not names:
+            assert not draft.questions and bool(draft.vacancies) != traits_of(method).has_lists
+            continue
+        [asked] = decode_draft(encode_draft(draft)).questions
+        assert (asked.options, asked.max_choices) == (names, question.max_choices)
+        assert (draft.contests[0].seats, asked.rules.get("lists", [])) == (question.seats, lists)
+        assert not lists or (asked.rules, draft.vacancies) == (question.rules | {"lists": lists}, UNSET)
 
 
 # -- the leader

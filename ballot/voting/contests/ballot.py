@@ -175,7 +175,11 @@ def question_of(contest: DraftContest) -> Question:
 
 
 def most_choices(method: str, options: int) -> int:
-    return 1 if traits_of(method).marking == "one" else options
+    """Returns the `max_choices` of a contest that states none, or 0 if the method has no such default."""
+    traits = traits_of(method)
+    if traits.repeats_marks:
+        return 0
+    return 1 if traits.marking in ("one", "list") else options
 
 
 def _about(candidates: Sequence[DraftCandidate]) -> list[About]:
@@ -319,7 +323,12 @@ def has_ordinary_ballot(contest: DraftContest, nominations: Nominations) -> bool
 
 
 def with_marks_fitted(contest: DraftContest) -> DraftContest:
-    """With no more ranks that give points, and no more choices, than the ballot has lines."""
+    """With no more ranks that give points, and no more choices, than the ballot has lines.
+
+    Votes that can be heaped on one candidate stay as they are.
+    """
+    if traits_of(contest.method).repeats_marks:
+        return contest
     options = sum(not candidate.declared for candidate in contest.candidates)
     rules = dict(contest.rules)
     if isinstance(points := rules.get("points"), list):

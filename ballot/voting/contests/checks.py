@@ -12,6 +12,7 @@ from .. import tables as t
 from ..counting.seat_rules import limits_of
 from ..counting.traits import traits_of
 from ..definitions.draft import BALLOT_FIELDS, ElectionDraft, decode_draft, encode_ballot, is_derived, without_half_rule
+from ..definitions.one_office import lists_with_one_office
 from ..definitions.question import DefinitionError
 from ..election.book import Denied
 from ..election.concluding import ConcludeElection
@@ -84,7 +85,9 @@ def check_command(command: Checked, sources: BallotSources) -> None:
                 after = confirmed(_amended(sources, [command.amendment]))
                 _require_finished(dataclasses.replace(after, has_earlier_rules=not command.has_corrected_rules))
             case AmendElection() if not is_derived(command.draft):
-                _require_positions_kept(command.election, sources, _amended(sources, [command]))
+                after = _amended(sources, [command])
+                _require_positions_kept(command.election, sources, after)
+                _require_lists_without_one_office(command.election, sources, after)
             case RuleOnUnopposed():
                 ruling = Ruling(command.question, command.kind, command.candidates, command.chosen, command.new_vote)
                 require_fitting_without_vote(sources, command.election, ruling, command.version)
@@ -198,6 +201,17 @@ def _require_positions_kept(election: bytes, before: BallotSources, after: Ballo
         raise DefinitionError(detail, cause="from_nominations", values={"position": edited[0]})
     if after.call and after.call.is_on_ballot:
         _check_ballots(after)
+
+
+def _require_lists_without_one_office(election: bytes, before: BallotSources, after: BallotSources) -> None:
+    """Refuses the amendment that would give a meeting both an election by lists and "one office each"."""
+    if not after.has_one_office_across_votes:
+        return
+    changed_votes = [election] if before.has_one_office_across_votes else list(after.drafts)
+    for vote in (after.drafts[key] for key in changed_votes):
+        for question in vote.draft.questions if vote.can_elect else ():
+            if traits_of(question.method).has_lists:
+                raise lists_with_one_office(question.text)
 
 
 def _require_finished(sources: BallotSources) -> None:

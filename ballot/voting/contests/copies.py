@@ -315,7 +315,7 @@ def _without_unpublished_profiles(draft: ElectionDraft, original: Original) -> l
 
 
 def without_candidates(contests: Sequence[DraftContest], gone: set[CandidateId]) -> list[DraftContest]:
-    """An office keeps its seats, however few candidates are left.
+    """An office keeps its seats, however few candidates are left. An election by lists needs at least one.
 
     A further round asks only for what its candidates can fill, because its first round has the seats and the limits.
     """
@@ -327,6 +327,8 @@ def without_candidates(contests: Sequence[DraftContest], gone: set[CandidateId])
         people = sum(map(contest.is_person, candidates))
         if len(candidates) == len(contest.candidates):
             remaining.append(contest)
+        elif contest.has_lists:
+            remaining += [with_candidates(contest, candidates)] if people else []
         elif contest.continues is None and not contest.is_about_things:
             is_short = people < contest.seats and NO_NOMINATIONS.rule_for(contest) is None
             remaining.append(_among(replace(contest, if_unopposed="ballot") if is_short else contest, candidates))
@@ -364,11 +366,8 @@ def _for_next_time(contests: Sequence[DraftContest], original: Original) -> Iter
     members = {profile.person for profile in _profiles(original).values()}
     renamed = {member: f"p{number}" for number, member in enumerate(sorted(members - {""}), 1000)}
     for contest in contests:
-        if (
-            not contest.nominations
-            and not traits_of(contest.method).is_motion
-            and (position := positions.get(contest.id))
-        ):
+        can_take_nominations = not (contest.has_lists or traits_of(contest.method).is_motion)
+        if can_take_nominations and not contest.nominations and (position := positions.get(contest.id)):
             text = position.text if contest.text == position.title else contest.text
             terms = replace(contest.terms, title=position.terms.title)
             contest = replace(
@@ -376,7 +375,7 @@ def _for_next_time(contests: Sequence[DraftContest], original: Original) -> Iter
             )
         if contest.nominations:
             contest = without_nominees(contest)
-        elif contest.unopposed or (contest.if_unopposed and not original.asks(contest)):
+        elif contest.unopposed or (contest.if_unopposed and original.stored_contests and not original.asks(contest)):
             contest = _among(contest, [answer for answer in contest.candidates if not contest.is_person(answer)])
         # A member has another id on the new roll.
         candidates = [

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
+from ..counting.method import MOST_POINTS
 from ..counting.seat_rules import check_seat_labels
 from ..counting.traits import traits_of
 from ..definitions.definition import MAX_NAME, MAX_OPTIONS, check_questions
@@ -40,6 +41,13 @@ from .model import (
 )
 from .names import same_key
 from .words import BallotWords
+
+_NOT_WITH_LISTS = {
+    "nominations": "a nominee would stand on no list: enter each list's candidates",
+    "details": "no limit or reserved seat may change the order of a list",
+    "unopposed": "it always needs a vote, even with a seat for everybody",
+    "if_unopposed": "it always needs a vote, even with a seat for everybody",
+}
 
 
 def stored_contests(contests: Sequence[DraftContest], nominations: Nominations) -> list[DraftContest]:
@@ -116,6 +124,7 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
         raise DefinitionError("only a motion has a nominee", field="/nominee")
     if contest.unstated_limits is not None and (contest.continues is None or contest.nominations):
         raise DefinitionError("only a further round without nominations has unstated_limits", field="/unstated_limits")
+    _check_method(contest)
     if contest.yes_no and not contest.if_unopposed:
         raise DefinitionError("yes_no needs if_unopposed, and that of nominees goes into nominations", field="/yes_no")
     if contest.nominations or contest.unopposed:
@@ -124,6 +133,17 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
         _check_few_candidates(contest)
     _check_details(contest)
     return replace(contest, candidates=standing(contest, nominations.accepted(contest)))
+
+
+def _check_method(contest: DraftContest) -> None:
+    """Refuses a contest that lacks a field which its method requires, or has one that the method cannot follow."""
+    if traits_of(contest.method).repeats_marks and not contest.max_choices:
+        detail = f"{contest.method} needs max_choices: the number of each voter's votes, from 1 to {MOST_POINTS}"
+        raise DefinitionError(detail, cause="votes_missing", values={"position": contest.title}, field="/max_choices")
+    for field, reason in _NOT_WITH_LISTS.items() if contest.has_lists else ():
+        if getattr(contest, field):
+            detail = f"an election by lists cannot have {field}, because {reason}"
+            raise DefinitionError(detail, cause="not_with_lists", values={"position": contest.title}, field=f"/{field}")
 
 
 def _check_position(contest: DraftContest) -> None:

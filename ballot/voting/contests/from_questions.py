@@ -370,6 +370,8 @@ class Revision:
         sent = contest_of(question, ids, contest)
         if traits_of(question.method).is_motion:
             return replace(sent, details=[])
+        if sent.has_lists:
+            return replace(sent, details=[], if_unopposed=None, yes_no=None)
         if shown := self._shown_question(contest):
             listed = [candidate.id for candidate in contest.candidates]
             sent = with_unshown_rules(contest, contest_of(shown, listed, contest), sent)

@@ -8,6 +8,7 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 from msgspec.structs import replace
 
+from ..counting.list_rules import lists_of
 from ..counting.seat_rules import SeatLimit, is_about_things, limits_of, read_rule, seat_names_of
 from ..counting.traits import traits_of
 from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
@@ -109,7 +110,8 @@ class NominationTerms(msgspec.Struct, frozen=True, forbid_unknown_fields=True, o
 class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
     """One thing to decide. It has the fields of a question, but its `rules` refer to candidates by id.
 
-    `method`: by default `irv` for one seat and `stv` for more. `max_choices`: 0 for as many as the method allows.
+    `method`: by default `irv` for one seat and `stv` for more. `max_choices`: 0 for as many as the method allows;
+    `cumulative` and `open_list` require it, as the number of each voter's votes.
     `nominations`: it takes nominations. `unopposed`: its candidates take the seats without a vote, and other seats stay
     vacant. `continues`: the number of a question of the earlier round. `nominee`: a motion elects this person.
     `details`: for a contest without nominations, what limits need to know about its candidates.
@@ -173,6 +175,10 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
     @property
     def is_about_things(self) -> bool:
         return is_about_things(as_question(self.rules))
+
+    @property
+    def has_lists(self) -> bool:
+        return traits_of(self.method).has_lists
 
     def is_person(self, candidate: DraftCandidate) -> bool:
         return not traits_of(self.method).is_motion and candidate.id not in map(self.rules.get, ANSWER_RULES)
@@ -282,11 +288,12 @@ def references_in(rules: Rules) -> list[tuple[str, str]]:
     question = as_question(rules)
     answers = [(rule, key) for rule in ANSWER_RULES if isinstance(key := rules.get(rule), str)]
     members = [("limits", key) for limit in limits_of(question) for key in limit.candidates]
+    members += [("lists", key) for entry in lists_of(question) for key in entry.candidates]
     return [*answers, *members, *(("ratios", key) for key in read_rule(question, "ratios", dict[str, Any], {}))]
 
 
 def translated(rules: Rules, references: Mapping[str, str], *, drop_unknown: bool = False) -> Rules:
-    """The rules with each reference to a candidate replaced. Raises DefinitionError."""
+    """Replaces each reference to a candidate. A list that loses everybody is dropped. Raises DefinitionError."""
 
     def known(rule: str, keys: Iterable[Any]) -> Iterator[str]:
         for key in keys:
@@ -305,6 +312,12 @@ def translated(rules: Rules, references: Mapping[str, str], *, drop_unknown: boo
         changed["limits"] = [
             msgspec.to_builtins(limit) | {"candidates": [references[key] for key in known("limits", limit.candidates)]}
             for limit in limits
+        ]
+    if lists := lists_of(question):
+        changed["lists"] = [
+            {"name": entry.name, "candidates": members}
+            for entry in lists
+            if (members := [references[key] for key in known("lists", entry.candidates)]) or not entry.candidates
         ]
     ratios = read_rule(question, "ratios", dict[str, int | str], {})
     if kept := {references[key]: ratios[key] for key in known("ratios", ratios)}:

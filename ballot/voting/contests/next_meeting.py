@@ -107,4 +107,5 @@ def _lists_people(contest: DraftContest) -> bool:
 
 
 def _is_unopposed(contest: DraftContest) -> bool:
-    return _lists_people(contest) and 0 < sum(map(contest.is_person, contest.candidates)) <= contest.seats
+    has_seats_for_all = 0 < sum(map(contest.is_person, contest.candidates)) <= contest.seats
+    return has_seats_for_all and _lists_people(contest) and not contest.has_lists

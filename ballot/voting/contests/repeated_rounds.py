@@ -24,7 +24,7 @@ from .renaming import CandidateId
 from .round_limits import Affiliation, SealedCaps, with_inherited_caps
 
 _SEAT_RULES = ("seats", "limits", *SEAT_LABELS)
-_MARK_RULES = ("points", "ratios")
+_MARK_RULES = ("points", "ratios", "per_candidate")
 
 
 @dataclass(frozen=True)

@@ -545,6 +545,9 @@ def _check_continues(continues: Sequence[int | None]) -> None:
 def _checked_document(draft: ElectionDraft, stored: ElectionDraft, *, unfinished: bool) -> bytes:
     if draft.first_round and draft.continues is not UNSET:
         _check_continues(draft.continues)
+    if draft.first_round and any(traits_of(question.method).has_lists for question in draft.questions):
+        detail = "a further round cannot be an election by lists: hold a new election"
+        raise DefinitionError(detail, cause="lists_have_no_round", field="/questions")
     whole = msgspec.structs.replace(draft, questions=[_NO_QUESTION]) if unfinished and not draft.questions else draft
     whole = msgspec.structs.replace(whole, way=msgspec.UNSET)  # It is chosen before its key and its closing time.
     common = common_definition(whole, _NO_ROLL, "draft", "00" * 32)
