@@ -9,14 +9,20 @@ import { html, nothing } from "../../ui/page.mjs";
 import { tidyField } from "../../ui/tidy.mjs";
 import { photoField } from "../questions/photo.mjs";
 import { MOST_CANDIDATES } from "./checks.mjs";
-import { kindOf, linesOf, MAX_STATEMENT, newCandidate } from "./contest.mjs";
+import { kindOf, linesOf, listsOf, MAX_STATEMENT, newCandidate } from "./contest.mjs";
 import { spliced } from "./form.mjs";
 import { confirmSamePerson, confirmSomebodyElse, isInDoubt, typeOver } from "./people.mjs";
 
 /**
- * @import { Candidate } from "./contest.mjs"
+ * @import { Candidate, CandidateList } from "./contest.mjs"
  * @import { ContestForm } from "./form.mjs"
  * @typedef {{label: string, cell: (candidate: Candidate, label: string) => unknown}} Column
+ * @typedef {object} Table
+ * @property {Candidate[]} lines
+ * @property {Column[]} columns
+ * @property {boolean} [isBrief] It has nothing but the names.
+ * @property {CandidateList} [list] The list that its lines stand on.
+ * @property {(candidate: Candidate) => unknown} [placeFields] They move a candidate within the lists.
  */
 
 const [MAX_NAME, MAX_DETAIL] = [200, 90];
@@ -69,19 +75,31 @@ function columnsOf(form) {
 /** @param {ContestForm} form @param {boolean} [isBrief] It has nothing but the names. */
 export function candidateTable(form, isBrief = false) {
   const { contest, desk, number } = form;
-  const [lines, columns] = [linesOf(contest), isBrief ? [] : columnsOf(form)];
+  const lines = linesOf(contest);
+  const table = { lines, columns: isBrief ? [] : columnsOf(form), isBrief };
   const error = desk.errorAt(`option-${number}-0`);
-  const add = linkButton(t("options.more"), () => insert(form, lines.at(-1), [""]));
-  const table = html`<div class="candidates"><table>
-    <thead class=${columns.length ? "" : "unseen"}><tr><th scope="col">${t("options.name")}</th>
-      ${columns.map(({ label }) => html`<th scope="col">${asWritten(label || "…")}</th>`)}<td></td></tr></thead>
-    <tbody>${lines.map((candidate, at) => row(form, candidate, at, columns, isBrief))}</tbody></table></div>`;
   return html`<fieldset class="options"><legend>${t("options")}</legend>
     <p class="hint">${t(contest.nominations ? "options.nominees" : "options.hint")}</p>
-    ${error ? html`<p class="error" role="alert">${error}</p>` : nothing} ${lines.length ? table : nothing}
-    ${lines.map((candidate, at) => (isInDoubt(candidate) ? whoQuestion(form, candidate, at) : nothing))}
+    ${error ? html`<p class="error" role="alert">${error}</p>` : nothing} ${tableView(form, table)}
     ${lines.some((line) => hasAdvanced(form, line)) ? html`<p class="hint">${t("options.withdrawing")}</p>` : nothing}
-    ${lines.length < MOST_CANDIDATES ? add : nothing}</fieldset>`;
+    ${addLineLink(form, table)}</fieldset>`;
+}
+
+/** @param {ContestForm} form @param {Table} table */
+export function tableView(form, table) {
+  const { lines, columns } = table;
+  if (!lines.length) return nothing;
+  return html`<div class="candidates"><table>
+    <thead class=${columns.length ? "" : "unseen"}><tr><th scope="col">${t("options.name")}</th>
+      ${columns.map(({ label }) => html`<th scope="col">${asWritten(label || "…")}</th>`)}<td></td></tr></thead>
+    <tbody>${lines.map((candidate) => row(form, table, candidate))}</tbody></table></div>
+    ${lines.filter(isInDoubt).map((candidate) => whoQuestion(form, candidate))}`;
+}
+
+/** @param {ContestForm} form @param {Table} table */
+export function addLineLink(form, { lines, list }) {
+  if (linesOf(form.contest).length >= MOST_CANDIDATES) return nothing;
+  return linkButton(t("options.more"), () => insert(form, lines.at(-1), [""], list));
 }
 
 /** Whoever the rules put into a further round leaves it only by withdrawing. @param {ContestForm} form @param {Candidate} candidate */
@@ -104,43 +122,58 @@ function namesElsewhere({ desk, saved }) {
     ]);
 }
 
-/** Adds lines after this one, and puts the cursor into the last. @param {ContestForm} form @param {Candidate | undefined} before @param {string[]} names */
-function insert(form, before, names) {
+/**
+ * Adds lines after this one, and puts the cursor into the last.
+ * @param {ContestForm} form @param {Candidate | undefined} before @param {string[]} names
+ * @param {CandidateList} [list] They join this list, or else that of the line before.
+ */
+function insert(form, before, names, list) {
   const { candidates } = form.contest;
   const added = names.map((name) => newCandidate(name));
+  const earlierId = before?.id ?? "";
+  const members = (list ?? listsOf(form.contest).find((other) => other.candidates.includes(earlierId)))?.candidates;
+  members?.splice(members.indexOf(earlierId) + 1, 0, ...added.map(({ id }) => id));
   form.change({ candidates: spliced(candidates, before ? candidates.indexOf(before) + 1 : 0, 0, ...added) });
-  focusLine(form, linesOf(form.contest).indexOf(added[added.length - 1]));
+  focusLine(form, added[added.length - 1]);
 }
 
-/** @param {ContestForm} form @param {number} at */
-const focusLine = ({ number }, at) => document.getElementById(`option-${number}-${at}`)?.focus();
+/** @param {ContestForm} form @param {Candidate} candidate */
+const lineId = ({ number, contest }, candidate) => `option-${number}-${linesOf(contest).indexOf(candidate)}`;
 
-/** @param {ContestForm} form @param {Candidate} candidate @param {number} at @param {Column[]} columns @param {boolean} isBrief */
-function row(form, candidate, at, columns, isBrief) {
+/** @param {ContestForm} form @param {Candidate} candidate */
+const focusLine = (form, candidate) => document.getElementById(lineId(form, candidate))?.focus();
+
+/** @param {ContestForm} form @param {Table} table @param {Candidate} candidate */
+function row(form, table, candidate) {
   const { contest, desk } = form;
+  const { lines, columns, isBrief, placeFields } = table;
+  const at = lines.indexOf(candidate);
   const key = `${desk.election.id}/${contest.id}/${candidate.id}`;
   const name = candidate.name || t("options.number", { number: at + 1 });
   const cells = columns.map(({ label, cell }) => html`<td>${cell(candidate, `${label}: ${name}`)}</td>`);
   if (candidate.nominated)
-    return html`<tr><th scope="row" id="option-${form.number}-${at}" tabindex="-1">${asWritten(name)}</th>${cells}<td></td></tr>`;
+    return html`<tr><th scope="row" id=${lineId(form, candidate)} tabindex="-1">${asWritten(name)}</th>${cells}<td></td></tr>`;
   const toggle = desk.updating(() => (described = described === key ? "" : key));
   const remove = () => form.change({ candidates: contest.candidates.filter((other) => other !== candidate) });
+  const words = placeFields ? "lists.more" : "options.about";
   const more = html`<button type="button" class="link" aria-expanded=${described === key}
-    aria-label=${t("options.about.of", { name })} @click=${toggle}>${t("options.about")}</button>`;
+    aria-label=${t(`${words}.of`, { name })} @click=${toggle}>${t(words)}</button>`;
   const removal = linkButton(icon("close"), remove, { name: t("options.remove", { number: at + 1 }) });
-  return html`<tr><td>${nameField(form, candidate, at)}</td>${cells}
+  return html`<tr><td>${nameField(form, table, candidate)}</td>${cells}
       <td><div class="option">${isBrief ? nothing : more}${hasAdvanced(form, candidate) ? nothing : removal}</div></td></tr>
-    ${described === key && !isBrief ? html`<tr><td colspan=${columns.length + 2}>${statementFields(form, candidate)}</td></tr>` : nothing}`;
+    ${described === key && !isBrief ? html`<tr><td colspan=${columns.length + 2}>${statementFields(form, table, candidate)}</td></tr>` : nothing}`;
 }
 
-/** @param {ContestForm} form @param {Candidate} candidate @param {number} at */
-function nameField(form, candidate, at) {
-  const [id, error] = [`option-${form.number}-${at}`, lengthError(candidate.name, MAX_NAME)];
+/** @param {ContestForm} form @param {Table} table @param {Candidate} candidate */
+function nameField(form, { lines }, candidate) {
+  const id = lineId(form, candidate);
+  const at = lines.indexOf(candidate);
+  const error = lengthError(candidate.name, MAX_NAME);
   /** @param {KeyboardEvent} event */
   const nextLine = (event) => {
     if (event.key !== "Enter" || event.isComposing) return;
     event.preventDefault();
-    if (linesOf(form.contest)[at + 1]?.name === "") focusLine(form, at + 1);
+    if (lines[at + 1]?.name === "") focusLine(form, lines[at + 1]);
     else if (candidate.name.trim()) insert(form, candidate, [""]);
   };
   /** A list becomes one line for each name. @param {ClipboardEvent} event */
@@ -166,14 +199,15 @@ function nameField(form, candidate, at) {
     ${error ? html`<p class="error" id="${id}-error">${error}</p>` : nothing}`;
 }
 
-/** @param {ContestForm} form @param {Candidate} candidate @param {number} at */
-function whoQuestion(form, candidate, at) {
+/** @param {ContestForm} form @param {Candidate} candidate */
+function whoQuestion(form, candidate) {
+  const id = lineId(form, candidate);
   /** @param {string} label @param {() => void} apply */
   const answer = (label, apply) => {
     const onClick = () => {
       typingIn = null;
       form.onChange(apply);
-      focusLine(form, at);
+      document.getElementById(id)?.focus();
     };
     return button(label, { onClick });
   };
@@ -184,11 +218,11 @@ function whoQuestion(form, candidate, at) {
   </fieldset>`;
 }
 
-/** @param {ContestForm} form @param {Candidate} candidate */
-function statementFields(form, candidate) {
+/** @param {ContestForm} form @param {Table} table @param {Candidate} candidate */
+function statementFields(form, { placeFields }, candidate) {
   const set = (/** @type {string} */ key) => (/** @type {string} */ value) =>
     changeCandidate(form, candidate, { [key]: value });
-  return html`<div class="telling">
+  return html`<div class="telling">${placeFields?.(candidate) ?? nothing}
     ${form.field("statement", t("options.text"), candidate.statement ?? "", set("statement"), { lines: true, maxlength: MAX_STATEMENT })}
     ${form.field("link", t("options.link"), candidate.link ?? "", set("link"), { type: "url", inputmode: "url", maxlength: 500 })}
     ${photoField(`photo-${form.number}`, candidate.photo, set("photo"), form.desk)}</div>`;

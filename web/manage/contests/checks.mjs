@@ -6,7 +6,17 @@ import { MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { isCount, typedAmount, typedShare } from "./amounts.mjs";
-import { confirmationOf, kindOf, linesOf, seatsOf, standing } from "./contest.mjs";
+import {
+  confirmationOf,
+  hasLists,
+  kindOf,
+  linesOf,
+  linesOn,
+  listsOf,
+  seatsOf,
+  standing,
+  unlisted,
+} from "./contest.mjs";
 import { isInDoubt, isNamedIn, sameKey } from "./people.mjs";
 import { isFittedByNodes, pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
 
@@ -21,6 +31,9 @@ export const MOST_CANDIDATES = 200;
 export function faultsOf(contest, number) {
   const findings = [
     ...(traitsOf(contest.method).isMotion ? inAnswers : inCandidates)(contest),
+    ...(hasLists(contest) ? inLists(contest) : []),
+    ...inVotes(contest),
+    ...unfitParts(contest).map((part) => /** @type {Finding} */ ([part, "part", "part.unfit"])),
     ...inRules(contest),
     ...inDetails(contest),
   ];
@@ -39,7 +52,7 @@ export const firstFault = (contests) => contests.flatMap(faultsOf).at(0);
 export function isUncontested(contest) {
   const count = standing(contest).length;
   const offices = new Set(contest.rules.seat_names?.slice(0, count));
-  return !contest.nominations && count <= seatsOf(contest) && offices.size < 2;
+  return !contest.nominations && !hasLists(contest) && count <= seatsOf(contest) && offices.size < 2;
 }
 
 /** Whether each candidate gets a Yes/No vote, as far as that can be told without the limits. @param {Contest} contest */
@@ -62,6 +75,61 @@ export const takesConditions = (contest) => traitsOf(contest.method).marking ===
 export const canStayOpen = (contest) =>
   conditionsOf(contest).length > 0 || contest.rules.quota_required || (contest.rules.ties ?? "lot") !== "lot";
 
+const NOT_WITH_HEAPED_VOTES = ["none", "abstention_ceiling", "write_ins"];
+const NOT_WITH_LISTS = [
+  ...NOT_WITH_HEAPED_VOTES,
+  ...["further_rounds", "terms", "seat_names", "reserves", "replacement", "shuffle", "confirmation"],
+  ...["limit", "reserved"],
+];
+
+/** Tells whether the method rules out a kind of part that others allow. @param {Contest} contest @param {string} kind */
+export function isRuledOut(contest, kind) {
+  if (hasLists(contest)) return NOT_WITH_LISTS.includes(kind);
+  return traitsOf(contest.method).repeatsMarks && NOT_WITH_HEAPED_VOTES.includes(kind);
+}
+
+/** Names the parts that were set under another method. They stay until the organiser removes them. @param {Contest} contest */
+export function unfitParts(contest) {
+  const { rules, details } = contest;
+  const parts = Object.keys(rules).map((rule) => (rule === "none_of_these" ? "none" : rule));
+  if (contest.shuffle) parts.push("shuffle");
+  if (contest.write_ins) parts.push("write_ins");
+  if (confirmationOf(contest)) parts.push("confirmation");
+  const limits = [...details.map(({ id }) => id), ...Object.keys(rules.limits ?? []).map((place) => `limit${place}`)];
+  return [...parts.filter((part) => isRuledOut(contest, part)), ...(isRuledOut(contest, "limit") ? limits : [])];
+}
+
+/** @param {Contest} contest @returns {Generator<Finding>} */
+function* inLists(contest) {
+  const { rules } = contest;
+  const names = standing(contest).map(({ name }) => sameKey(name));
+  const listNames = listsOf(contest).map(({ name }) => sameKey(name));
+  for (const [place, list] of listsOf(contest).entries()) {
+    const where = /** @type {const} */ (["candidates", `list${place}`]);
+    const key = listNames[place];
+    const isEmpty = !linesOn(contest, list).some(({ name }) => name.trim());
+    if (!key && !isEmpty) yield [...where, "lists.name.missing"];
+    if (key && isEmpty) yield [...where, "cause.empty_list", { list: list.name }];
+    if (key && listNames.indexOf(key) < place) yield [...where, "options.twice", { name: list.name }];
+    if (names.includes(key)) yield [...where, "cause.list_named_as_candidate", { list: list.name }];
+  }
+  for (const { name } of unlisted(contest)) yield ["candidates", "option-0", "cause.on_no_list", { name }];
+  const count = names.length + listNames.filter(Boolean).length;
+  if (count > MOST_CANDIDATES) yield ["candidates", "option-0", "lists.many", { count, limit: MOST_CANDIDATES }];
+  if (!rules.formula) yield ["formula", "formula", "formula.missing"];
+  if (!rules.exhausted) yield ["exhausted", "exhausted", "exhausted.missing"];
+  if (rules.exhausted === "pass_on" && rules.formula === "largest_remainder")
+    yield ["exhausted", "exhausted", "exhausted.wrong"];
+  if ("threshold" in rules && !typedShare(rules.threshold)) yield ["threshold", "threshold", "threshold.wrong"];
+  if (rules.ties === "open") yield ["ties", "ties", "ties.open.lists"];
+}
+
+/** @param {Contest} contest @returns {Generator<Finding>} */
+function* inVotes({ rules, max_choices: count }) {
+  if (rules.per_candidate > count) yield ["per_candidate", "per_candidate", "per_candidate.wrong", { count }];
+  if (rules.list_votes && count !== 1) yield ["list_votes", "part", "list_votes.wrong"];
+}
+
 /** @param {Contest} contest @returns {Generator<Finding>} */
 function* inAnswers({ candidates, text, nominee }) {
   if (nominee && !isNamedIn(text, nominee)) yield ["question", "text", "questions.text.nominee", { name: nominee }];
@@ -77,12 +145,12 @@ function* inCandidates(contest) {
   for (const { name } of contest.candidates.filter(isInDoubt)) yield [...where, "options.who.missing", { name }];
   if (!contest.nominations && !contest.unopposed) {
     const isOffice = kindOf(contest) === "people";
-    if (isOffice && contest.if_unopposed) {
+    if (isOffice && contest.if_unopposed && !hasLists(contest)) {
       // A position without any lines is vacant, as after nominations that brought nobody.
       if (!count && linesOf(contest).length && contest.if_unopposed !== "elected") yield [...where, "options.nobody"];
     } else if (isOffice && !count) yield [...where, "options.nobody"];
     else if (!isOffice && candidates.length < 2) yield [...where, "options.few"];
-    else if (count < seatsOf(contest)) yield [...where, "electing.seats.many"];
+    else if (count < seatsOf(contest) && !hasLists(contest)) yield [...where, "electing.seats.many"];
   }
   if (contest.unopposed && !isUncontested(contest))
     yield [...where, count > seatsOf(contest) ? "options.contested" : "options.contested.offices"];

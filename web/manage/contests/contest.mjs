@@ -2,9 +2,10 @@
 // A contest as it is typed. It has the API's form, except that a number or a share may still be any text.
 
 import { CONDITIONS, SEAT_RULES } from "../../lib/counting/conditions.mjs";
+import { MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { methodsWith, traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { tidyRules } from "./tidy.mjs";
+import { LIST_RULES, tidyRules } from "./tidy.mjs";
 import { defaultTies } from "./ties.mjs";
 
 /**
@@ -15,6 +16,7 @@ import { defaultTies } from "./ties.mjs";
  * @typedef {{id: string, label: string, at_most: string | number, at_least: string | number, sitting: string[],
  *   unfilled?: "release"}} Detail A column of the candidates' table. Unless `at_least` is 0, candidates are ticked in it.
  * @typedef {Record<string, any>} Rules
+ * @typedef {{name: string, candidates: string[]}} CandidateList It has its candidates' ids, in their order.
  * @typedef {{id: string, text: string, method: string, candidates: Candidate[], max_choices: number, rules: Rules,
  *   grades: string[], write_ins: number, full_text: string, shuffle: boolean, groups: string[], details: Detail[],
  *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot",
@@ -32,8 +34,9 @@ export const MAX_STATEMENT = 12_000;
 export function methodsFor(seats) {
   const isSeveral = seats > 1;
   const transferring = methodsWith(({ transfers, quota }) => transfers && Boolean(quota) === isSeveral);
+  const unfitting = isSeveral ? ["one"] : ["votes", "list"];
   const others = methodsWith(
-    ({ transfers, isMotion, marking }) => !transfers && !isMotion && (marking !== "one" || !isSeveral),
+    ({ transfers, isMotion, marking }) => !transfers && !isMotion && !unfitting.includes(marking),
   );
   return [...transferring, ...others];
 }
@@ -52,6 +55,16 @@ export const kindOf = ({ method, rules = {} }) =>
 export const linesOf = ({ candidates, rules }) => candidates.filter(({ id }) => id !== rules.none_of_these);
 /** @param {Contest} contest */
 export const standing = (contest) => linesOf(contest).filter(({ name }) => name.trim());
+/** @param {{method: string}} contest */
+export const hasLists = ({ method }) => traitsOf(method).hasLists;
+/** @param {{rules: Rules}} contest @returns {CandidateList[]} */
+export const listsOf = ({ rules }) => rules.lists ?? [];
+/** Returns a list's lines in its order. @param {Contest} contest @param {CandidateList} list */
+export const linesOn = (contest, list) =>
+  list.candidates.flatMap((id) => linesOf(contest).filter((line) => line.id === id));
+/** Returns the named candidates whom no list has. @param {Contest} contest */
+export const unlisted = (contest) =>
+  standing(contest).filter(({ id }) => !listsOf(contest).some(({ candidates }) => candidates.includes(id)));
 /** The rules that only its Yes/No votes have. @param {Contest} contest */
 export const confirmationOf = (contest) => (contest.nominations ?? contest).yes_no?.rules;
 /** Whether anything was typed. A motion comes with its answers. @param {Contest} contest */
@@ -98,9 +111,10 @@ export function ofKind(contest, kind) {
   const { id, text, full_text, groups, aside } = contest;
   const other = aside ?? (kind === "motion" ? newMotion() : newElection());
   const isAlike = (kind === "motion") === traitsOf(contest.method).isMotion;
-  const changed = isAlike
+  const switched = isAlike
     ? contest
     : { ...other, id, text, full_text, groups, aside: { ...contest, aside: undefined } };
+  const changed = kind === "things" && hasLists(switched) ? byMethod(switched, "approval") : switched;
   return { ...changed, rules: withRules(changed.rules, { things: kind === "things" || undefined }) };
 }
 
@@ -111,10 +125,14 @@ const ONLY_FOR = {
   conditions: ({ marking }) => marking === "one",
   quota_required: ({ quota }) => quota === "fixed",
   replacement: ({ independentTotals }) => !independentTotals,
+  per_candidate: ({ repeatsMarks }) => repeatsMarks,
   none_of_these_eliminated: () => false,
 };
 
-/** It keeps the rules that mean the same with the other method. @param {Contest} contest @param {string} method @returns {Contest} */
+/**
+ * Changes the method, and keeps the rules that mean the same with the new one. The lists stay too, for a change back.
+ * @param {Contest} contest @param {string} method @returns {Contest}
+ */
 export function byMethod(contest, method) {
   if (method === contest.method) return contest;
   const traits = traitsOf(method);
@@ -123,15 +141,32 @@ export function byMethod(contest, method) {
   const rules = Object.fromEntries(Object.entries(tidyRules(contest)).filter(([rule]) => fits(rule)));
   if (rules.none_of_these && traits.transfers) rules.none_of_these_eliminated = true;
   if (traits.sumsScores) rules.max_score = 10;
+  for (const rule of LIST_RULES) if (rule in contest.rules) rules[rule] = contest.rules[rule];
   const grades = traits.marking === "grades" ? t("way.grades").split("|") : [];
-  const ticks = traits.marking === "some" && seatsOf(contest) > 1 ? seatsOf(contest) : 0;
-  return { ...contest, method, rules, grades, max_choices: ticks };
+  const changed = { ...contest, method, rules, grades, max_choices: proposedChoices(contest, method) };
+  return traits.hasLists && !rules.lists ? withFirstList(changed) : changed;
+}
+
+/** Proposes a tick or a vote for each seat, but one vote for an open list. @param {Contest} contest @param {string} method */
+function proposedChoices(contest, method) {
+  const traits = traitsOf(method);
+  if (!traits.repeatsMarks) return traits.marking === "some" && seatsOf(contest) > 1 ? seatsOf(contest) : 0;
+  return traits.hasLists ? 1 : Math.min(seatsOf(contest), MOST_POINTS);
+}
+
+/** Puts all lines on one list, which has no name yet. @param {Contest} contest @returns {Contest} */
+function withFirstList(contest) {
+  const lists = [{ name: "", candidates: linesOf(contest).map(({ id }) => id) }];
+  return { ...contest, rules: { ...contest.rules, lists } };
 }
 
 /** A ranking stays a ranking, and voters keep one tick for each seat. @param {Contest} contest @param {number} seats */
 export function withSeats(contest, seats) {
   const { method, max_choices: ticks } = contest;
   const changed = { ...contest, rules: withRules(contest.rules, { seats: seats > 1 ? seats : undefined }) };
+  if (hasLists(contest)) return changed;
+  if (traitsOf(method).repeatsMarks)
+    return ticks === seatsOf(contest) ? { ...changed, max_choices: proposedChoices(changed, method) } : changed;
   if (!methodsFor(seats).includes(method))
     return byMethod(changed, traitsOf(method).ticks ? "approval" : methodsFor(seats)[0]);
   const isUsual = traitsOf(method).marking === "some" && ticks === (contest.rules.seats ?? 0);

@@ -17,6 +17,7 @@ import { proposedTitle } from "../simple/starting-points.mjs";
 import { faultsOf, isUncontested } from "./checks.mjs";
 import {
   emptyLines,
+  hasLists,
   isBegun,
   kindOf,
   MOST_CONTESTS,
@@ -29,6 +30,7 @@ import {
 import { ContestForm, NO_ROLL, numbers } from "./form.mjs";
 import { oneOfficeFields } from "./one-office.mjs";
 import { candidateFields, commonParts, questionFields, textField, wordingField } from "./parts.mjs";
+import { listFields, listsPart } from "./party-lists.mjs";
 import { Preview } from "./preview.mjs";
 import { ruleParts, rulesToAdd, withNone } from "./rules.mjs";
 import { questionOf, tidyContest } from "./tidy.mjs";
@@ -136,7 +138,8 @@ export class Screen extends Component {
 
   /** @param {ContestForm} form */
   #parts(form) {
-    return [...commonParts(form, this.#call), ...ruleParts(form)];
+    const parts = [...commonParts(form, this.#call), ...ruleParts(form)];
+    return parts.map((part) => (part.name === "candidates" && hasLists(form.contest) ? listsPart(form) : part));
   }
 
   /** @param {ContestForm} form */
@@ -231,8 +234,10 @@ export class Screen extends Component {
     const { contests } = this.draft;
     const move = (/** @type {string} */ place) =>
       this.#change(() => contests.splice(Number(place) - 1, 0, ...contests.splice(form.number, 1)));
-    if (this.#editing.part === NEW_CONTEST)
-      return html`${questionFields(form)} ${traitsOf(form.contest.method).isMotion ? nothing : candidateFields(form, true)}`;
+    if (this.#editing.part === NEW_CONTEST) {
+      if (traitsOf(form.contest.method).isMotion) return questionFields(form);
+      return html`${questionFields(form)} ${hasLists(form.contest) ? listFields(form) : candidateFields(form, true)}`;
+    }
     const place = form.select("place", t("questions.place"), form.number + 1, numbers(1, contests.length), move);
     return html`${questionFields(form)} ${contests.length > 1 && !form.isFurtherRound ? place : nothing}`;
   }

@@ -5,7 +5,7 @@ import { asWritten, choice, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
-import { kindOf, newId } from "./contest.mjs";
+import { hasLists, kindOf, newId } from "./contest.mjs";
 import { repeatedIn, spellingsOf } from "./people.mjs";
 
 /** @import { Candidate, Contest } from "./contest.mjs" */
@@ -20,14 +20,14 @@ function description(isAcrossMeeting, offices) {
 }
 
 /**
- * It is asked only where several offices are filled.
+ * It is asked only where several offices are filled, and none of them by lists.
  * @param {{contests: Contest[], one_office: boolean}} draft @param {(apply: () => unknown) => void} onChange
  * @param {boolean} isAcrossMeeting Whether this is a vote of a meeting that has the rule.
  * @param {boolean} isInherited A further round has the rule if its first round had it.
  */
 export function oneOfficeFields(draft, onChange, isAcrossMeeting, isInherited) {
   const offices = draft.contests.filter((contest) => kindOf(contest) === "people");
-  if (offices.length < 2 && !draft.one_office) return nothing;
+  if ((offices.length < 2 || offices.some(hasLists)) && !draft.one_office) return nothing;
   const people = repeatedIn(offices);
   /** @param {Candidate[]} candidacies */
   const confirmation = (candidacies) => {

@@ -1,6 +1,7 @@
 // @ts-check
 // The parts that every contest has: its question, its candidates or answers, who votes, and the method.
 
+import { MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
@@ -8,8 +9,18 @@ import { html, nothing } from "../../ui/page.mjs";
 import { checkboxes, menu, radioButtons } from "../choices.mjs";
 import { address, NEW } from "../route.mjs";
 import { candidateTable, changeCandidate } from "./candidates.mjs";
-import { facesYesOrNo, isUncontested } from "./checks.mjs";
-import { byMethod, emptyLines, kindOf, methodsFor, ofKind, seatsOf, standing, withSeats } from "./contest.mjs";
+import { facesYesOrNo, isUncontested, MOST_CANDIDATES } from "./checks.mjs";
+import {
+  byMethod,
+  emptyLines,
+  hasLists,
+  kindOf,
+  methodsFor,
+  ofKind,
+  seatsOf,
+  standing,
+  withSeats,
+} from "./contest.mjs";
 import { inOrder, newPart, numbers } from "./form.mjs";
 
 /** @import { ContestForm, Part } from "./form.mjs" */
@@ -34,7 +45,8 @@ export function seatsField(form) {
   const { contest } = form;
   const onInput = (/** @type {string} */ count) => form.change(withSeats(contest, Number(count)));
   const label = t(contest.rules.things ? "kind.chosen" : "kind.seats");
-  return form.select("seats", label, seatsOf(contest), numbers(1, Math.max(MOST_SEATS, seatsOf(contest))), onInput);
+  const most = Math.max(hasLists(contest) ? MOST_CANDIDATES : MOST_SEATS, seatsOf(contest));
+  return form.select("seats", label, seatsOf(contest), numbers(1, most), onInput);
 }
 
 /** @param {ContestForm} form */
@@ -131,22 +143,48 @@ function groupFields(form) {
 /** The plain words, and the name that statutes use. @param {string} method */
 export const methodName = (method) => `${t(`way.${method}`)} (${t(`way.${method}.name`)})`;
 
+/** Says why this contest cannot be changed to lists, or returns "". @param {ContestForm} form */
+function obstacleToLists({ contest, draft, desk }) {
+  if (contest.nominations) return t("way.lists.nominations");
+  return draft.one_office || desk.meeting?.list.one_office ? t("way.lists.one_office") : "";
+}
+
+/** Draws what the chosen method asks, or has to say, directly below it. @param {ContestForm} form */
+function methodDetails(form) {
+  const { method, max_choices: most, rules } = form.contest;
+  const { marking, repeatsMarks } = traitsOf(method);
+  const setMost = (/** @type {string} */ count) => form.change({ max_choices: Number(count) });
+  const details = [];
+  if (repeatsMarks) details.push(form.select("ticks", t("way.votes"), most, numbers(1, MOST_POINTS), setMost));
+  if (marking === "some") {
+    /** @type {[string, string][]} */
+    const counts = [["", t("way.ticks.any")], ...numbers(1, Math.max(MOST_SEATS, most))];
+    details.push(form.select("ticks", t("way.ticks"), most || "", counts, setMost));
+  }
+  if (hasLists(form.contest)) details.push(html`<p class="hint">${t("way.lists.next")}</p>`);
+  else if (rules.lists?.some((/** @type {{name: string}} */ { name }) => name.trim()))
+    details.push(html`<p class="hint">${t("way.lists.dropped")}</p>`);
+  return details.length ? html`<div class="telling">${details}</div>` : nothing;
+}
+
 /** @param {ContestForm} form */
 function methodFields(form) {
   const { contest, number } = form;
-  const methods = [...new Set([...methodsFor(seatsOf(contest)), contest.method])];
-  /** @type {[string, string, string][]} */
-  const options = methods.map((method) => [method, methodName(method), t(`way.${method}.count`)]);
+  const mayHaveLists = kindOf(contest) === "people" && !form.isFurtherRound;
+  const offered = methodsFor(seatsOf(contest)).filter((method) => mayHaveLists || !hasLists({ method }));
+  const methods = [...new Set([...offered, contest.method])];
+  /** @type {import("../choices.mjs").Option[]} */
+  const options = methods.map((method) => {
+    const obstacle = hasLists({ method }) && !hasLists(contest) ? obstacleToLists(form) : "";
+    return [method, methodName(method), obstacle || t(`way.${method}.count`), Boolean(obstacle)];
+  });
   const buttons = radioButtons(`way-${number}`, options, contest.method, (name) =>
     form.change(byMethod(contest, name)),
   );
-  /** @type {[string, string][]} */
-  const counts = [["", t("way.ticks.any")], ...numbers(1, Math.max(MOST_SEATS, contest.max_choices))];
-  const setTicks = (/** @type {string} */ most) => form.change({ max_choices: Number(most) });
-  const ticks = html`<div class="telling">${form.select("ticks", t("way.ticks"), contest.max_choices || "", counts, setTicks)}</div>`;
+  const hint = [seatsOf(contest) === 1 && mayHaveLists && t("way.several"), t("way.lacking")].filter(Boolean).join(" ");
   return html`<fieldset><legend>${t("way")}</legend>
-    ${methods.map((method, at) => [buttons[at], traitsOf(method).marking === "some" && method === contest.method ? ticks : nothing])}
-    <p class="hint under">${t("way.lacking")} <a href="/help/guide/organisers#questions" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p></fieldset>`;
+    ${methods.map((method, at) => [buttons[at], method === contest.method ? methodDetails(form) : nothing])}
+    <p class="hint under">${hint} <a href="/help/guide/organisers#questions" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p></fieldset>`;
 }
 
 /** @param {ContestForm} form @param {import("#api").Schemas["CallView"] | null} call @returns {Part[]} */
@@ -172,7 +210,9 @@ export function commonParts(form, call) {
     () => candidateFields(form),
     kindOf(contest),
   );
-  const how = () =>
-    `${methodName(method)}${most && traitsOf(method).marking !== "one" ? `. ${t("way.most", { count: most })}` : ""}`;
+  const { marking, repeatsMarks } = traitsOf(method);
+  const limit =
+    most && !["one", "list"].includes(marking) && t(repeatsMarks ? "way.votes.each" : "way.most", { count: most });
+  const how = () => [methodName(method), limit].filter(Boolean).join(". ");
   return contest.unopposed ? [candidates] : [candidates, ...voters, part("method", how, methodFields)];
 }

@@ -2,7 +2,7 @@
 // Who is who among the candidates of a draft, and what it means to type over a name.
 
 import { normalForm } from "../../lib/definitions/names.mjs";
-import { kindOf, newCandidate, standing } from "./contest.mjs";
+import { kindOf, listsOf, newCandidate, standing } from "./contest.mjs";
 
 /**
  * @import { Candidate, Contest } from "./contest.mjs"
@@ -108,8 +108,10 @@ function respell(candidate, name) {
   delete candidate.typedOver;
 }
 
-/** The line gets a new id, so nothing that was known of the earlier candidate applies. @param {Contest} contest @param {Candidate} candidate */
+/** The line gets a new id, and keeps nothing of the earlier candidate but the place on a list. @param {Contest} contest @param {Candidate} candidate */
 export function confirmSomebodyElse(contest, candidate) {
   const replacement = { ...newCandidate(candidate.name), declared: candidate.declared };
   contest.candidates = contest.candidates.map((other) => (other === candidate ? replacement : other));
+  for (const list of listsOf(contest))
+    list.candidates = list.candidates.map((id) => (id === candidate.id ? replacement.id : id));
 }

@@ -16,12 +16,13 @@ import {
 } from "../../ui/rules.mjs";
 import { menu } from "../choices.mjs";
 import { candidateTable, changeCandidate } from "./candidates.mjs";
-import { canStayOpen, facesYesOrNo, takesConditions } from "./checks.mjs";
+import { canStayOpen, facesYesOrNo, isRuledOut, takesConditions, unfitParts } from "./checks.mjs";
 import { confirmationOf, kindOf, newCandidate, newId, seatsOf, standing, withRules } from "./contest.mjs";
 import { newPart, spliced } from "./form.mjs";
 import { addRounds, majorityFields, quorumFields, quorumOf, readBack, roundFields } from "./majority.mjs";
+import { SHARING_RULES } from "./sharing.mjs";
 import { questionOf, tidyRules } from "./tidy.mjs";
-import { tieSentence } from "./ties.mjs";
+import { tieRules, tieSentence } from "./ties.mjs";
 
 /**
  * @import { Contest, Detail, Rules } from "./contest.mjs"
@@ -41,7 +42,7 @@ import { tieSentence } from "./ties.mjs";
 const MOST_DETAILS = 8;
 const RATIOS = ["1", "3/2", "2", "3"];
 /** These are set with the question or the method, or have a row for each of their items. */
-const SHOWN_ELSEWHERE = ["seats", "things", "limits", "max_score"];
+const SHOWN_ELSEWHERE = ["seats", "things", "limits", "lists", "max_score"];
 
 /** @param {Contest} contest */
 const isElection = ({ method }) => !traitsOf(method).isMotion;
@@ -111,12 +112,13 @@ function tieFields(form) {
     form.change({ hasChosenTies: true, rules: withRules(contest.rules, { ties }) });
   return form.field("ties", t("field.ties"), contest.rules.ties ?? "lot", choose, {
     hint: tieSentence(contest),
-    options: menu("electing.ties", ["decide", "open", "lot"]),
+    options: menu("electing.ties", [...new Set([...tieRules(contest), contest.rules.ties ?? "lot"])]),
   });
 }
 
 /** @type {Record<string, Rule>} */
 const RULES = {
+  ...SHARING_RULES,
   majority: {
     keys: MAJORITY_RULES,
     fits: ({ method }) => traitsOf(method).takesMajority,
@@ -338,7 +340,11 @@ export function ruleParts(form) {
       const remove = () => (key === "write_ins" ? form.change({ write_ins: 0 }) : without([key]));
       return newPart(key, "file", summary, () => html`<p>${t("part.file.text")}</p><p>${summary()}</p>`, remove);
     });
-  return [...known, ...contest.details.map((detail) => detailPart(form, detail)), ...limits, ...others];
+  const parts = [...known, ...contest.details.map((detail) => detailPart(form, detail)), ...limits, ...others];
+  const unfit = unfitParts(contest);
+  return parts.map((part) =>
+    unfit.includes(part.name) ? { ...part, fields: () => html`<p>${t("part.unfit")}</p>` } : part,
+  );
 }
 
 /** The rules that fit the contest. `add` returns the name of the part that has fields for it, or "". @param {ContestForm} form */
@@ -362,6 +368,10 @@ export function rulesToAdd(form) {
     },
   }));
   const takesDetails = isElection(contest) && contest.details.length < MOST_DETAILS;
-  const common = offers.filter(({ name }) => ["majority", "further_rounds", "quorum"].includes(name));
-  return spliced(offers, common.length, 0, ...(takesDetails ? details : []));
+  const common = offers.filter(({ name }) =>
+    [...Object.keys(SHARING_RULES), "majority", "further_rounds", "quorum"].includes(name),
+  );
+  return spliced(offers, common.length, 0, ...(takesDetails ? details : [])).filter(
+    ({ name }) => !isRuledOut(contest, name),
+  );
 }

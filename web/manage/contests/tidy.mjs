@@ -9,13 +9,15 @@ import { typedAmount } from "./amounts.mjs";
 /**
  * @import { Schemas } from "#api"
  * @import { Condition } from "../../lib/counting/conditions.mjs"
- * @import { Candidate, Contest, Rules } from "./contest.mjs"
+ * @import { Candidate, CandidateList, Contest, Rules } from "./contest.mjs"
  */
 
 /** In a question these rules hold the number of an option. All others hold names. */
 const NUMBERED_RULES = ["none_of_these", "drop_in_round_1"];
 /** A last round that `repeats` is stated this many times in all. */
 const MOST_ROUNDS = 20;
+/** The editor keeps these under any method, but only saves them with one that has lists. */
+export const LIST_RULES = ["lists", "formula", "exhausted", "threshold", "larger_first"];
 
 /** @param {Condition} condition @returns {Condition} */
 export function tidyCondition({ needs, of, by, group }) {
@@ -69,7 +71,9 @@ export const pointsIn = (typed) =>
 /** @param {Pick<Contest, "method" | "rules">} contest @returns {Rules} */
 export function tidyRules({ method, rules: { repeats, ...typed } }) {
   const rules = { ...withShortMajority(method, typed) };
-  for (const rule of ["quorum", "option_quorum", "reserves"]) if (rule in rules) rules[rule] = typedAmount(rules[rule]);
+  if (!traitsOf(method).hasLists) for (const rule of LIST_RULES) delete rules[rule];
+  for (const rule of ["quorum", "option_quorum", "reserves", "threshold"])
+    if (rule in rules) rules[rule] = typedAmount(rules[rule]);
   for (const rule of ["terms", "seat_names"])
     if (rule in rules)
       rules[rule] = Array.from({ length: rules.seats ?? 1 }, (_, seat) => tidyText(typed[rule][seat] ?? ""));
@@ -91,6 +95,13 @@ function translated({ limits = [], ratios = {}, ...others }, replace) {
     rules[rule] = replace(rules[rule], rule);
     if (rules[rule] === undefined) delete rules[rule];
   }
+  if (rules.lists)
+    rules.lists = /** @type {CandidateList[]} */ (rules.lists)
+      .map(({ name, candidates }) => ({
+        name: tidyText(name),
+        candidates: candidates.flatMap((key) => replace(key, "lists") ?? []),
+      }))
+      .filter(({ name, candidates }) => name || candidates.length);
   const kept = limits
     .map((/** @type {Rules} */ limit) => ({
       ...limit,
@@ -139,17 +150,20 @@ export function tidyContest({ aside: _, hasChosenTies: __, ...contest }) {
   const rules = translated(tidyRules(contest), (key) => candidates.find(({ id }) => id === key)?.id);
   const { rules: confirming, ...yesNo } = (contest.nominations ?? contest).yes_no ?? {};
   if (confirming) yesNo.rules = tidyRules({ method: "motion", rules: confirming });
-  const most = traitsOf(contest.method).pointsByRank && rules.points ? rules.points.length : contest.max_choices;
+  const { pointsByRank, repeatsMarks, hasLists } = traitsOf(contest.method);
+  const most = pointsByRank && rules.points ? rules.points.length : contest.max_choices;
   return {
     ...contest,
     text: tidyText(contest.text),
     full_text: tidyText(contest.full_text),
     candidates,
     rules,
-    max_choices: isFittedByNodes(contest) ? most : Math.min(most, candidates.length + contest.write_ins),
+    max_choices:
+      repeatsMarks || isFittedByNodes(contest) ? most : Math.min(most, candidates.length + contest.write_ins),
     details: contest.nominations ? [] : details,
     nominations: contest.nominations && { ...contest.nominations, details, yes_no: yesNo },
     ...(contest.yes_no && { yes_no: contest.nominations ? undefined : yesNo }),
+    ...(hasLists && { if_unopposed: undefined, yes_no: undefined }),
   };
 }
 
@@ -168,11 +182,13 @@ export function questionOf(typed) {
     NUMBERED_RULES.includes(rule)
       ? listed.findIndex(({ id }) => id === key)
       : candidates.find(({ id }) => id === key)?.name;
+  const { marking, repeatsMarks } = traitsOf(method);
+  const usual = ["one", "list"].includes(marking) ? 1 : listed.length;
   return {
     text,
     method: /** @type {Schemas["Question"]["method"]} */ (method),
     options: listed.map(({ name }) => name),
-    max_choices: Math.min(most, listed.length + write_ins) || (traitsOf(method).marking === "one" ? 1 : listed.length),
+    max_choices: repeatsMarks ? most : Math.min(most, listed.length + write_ins) || usual,
     rules: translated(rules, reference),
     grades,
     write_ins,

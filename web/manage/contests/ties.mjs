@@ -33,8 +33,12 @@ export function withDefaultTies(before, after) {
   return ties === after.rules.ties ? after : { ...after, rules: ties ? { ...rules, ties } : rules };
 }
 
+/** Returns the rules for ties that a method allows. Lists have no second ballot. @param {Election} election */
+export const tieRules = ({ method }) => (traitsOf(method).hasLists ? ["decide", "lot"] : ["decide", "open", "lot"]);
+
 /** Says what a tie will do, and who settles it. @param {Election} election */
 export function tieSentence({ method, rules = {} }) {
   const { ties = "lot" } = rules;
+  if (traitsOf(method).hasLists) return t(`ties.${ties}.lists`);
   return t(ties === "lot" && traitsOf(method).transfers ? "ties.lot.rounds" : `ties.${ties}`);
 }

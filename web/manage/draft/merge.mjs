@@ -54,6 +54,7 @@ export function mergeDrafts(base, mine, theirs, preferred = "mine") {
     if (same(before, saved) || same(own, saved)) return own;
     if (same(before, own)) return saved;
     if (own?.isRespelled && !saved) return saved; // A candidate who has left stays out, however the name is spelled.
+    if (place.field === "lists" && sides.every(Array.isArray)) return mergedLists(sides) ?? conflict(sides, place);
     if (sides.every(Array.isArray)) return LISTS.includes(place.field) ? list(sides, place) : conflict(sides, place);
     if (!sides.every((side) => side && typeof side === "object")) return conflict(sides, place);
     return isRedefined(sides) ? conflict(sides, place) : fields(sides, place.name);
@@ -94,6 +95,27 @@ function isRedefined([base, mine, theirs]) {
     [mine, theirs].some(({ method }) => traitsOf(method).isMotion) ||
     rules.some((rule) => !same(unchanged.rules[rule], base.rules[rule]))
   );
+}
+
+/**
+ * Merges the candidates of each party list. Lists have no ids, so all sides must have the same names in the same order.
+ * @param {import("../contests/contest.mjs").CandidateList[][]} sides
+ * @returns {import("../contests/contest.mjs").CandidateList[] | null} Null if the changes collide.
+ */
+function mergedLists(sides) {
+  const names = sides.map((side) => side.map(({ name }) => name));
+  if (!names.every((other) => same(other, names[0]))) return null;
+  const lists = [];
+  for (const [place, name] of names[0].entries()) {
+    const [base, mine, theirs] = sides.map((side) => side[place].candidates);
+    const order = mergedOrder([base, mine, theirs]);
+    const haveBothAdded = [mine, theirs].every((ids) => ids.some((id) => !base.includes(id)));
+    if (!order || haveBothAdded) return null;
+    const stays = (/** @type {string} */ id) => !base.includes(id) || (mine.includes(id) && theirs.includes(id));
+    lists.push({ name, candidates: order.filter(stays) });
+  }
+  const everybody = lists.flatMap(({ candidates }) => candidates);
+  return new Set(everybody).size === everybody.length ? lists : null;
 }
 
 /** The ids that either side has. Null if both have reordered them, each in another way. @param {string[][]} sides */

@@ -8,8 +8,8 @@ import { isNamed } from "../../lib/scheme/name.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { majoritySentence, worded } from "../../ui/rules.mjs";
-import { typedContest } from "../contests/contest.mjs";
+import { listSentences, majoritySentence, worded } from "../../ui/rules.mjs";
+import { hasLists, listsOf, typedContest } from "../contests/contest.mjs";
 import { questionOf } from "../contests/tidy.mjs";
 import { closing } from "../dashboard/figures.mjs";
 import { holdsTheOnlyKey } from "../next.mjs";
@@ -23,7 +23,7 @@ import { keptList } from "./keep.mjs";
  *   `screen`. Its link says `action`, or else "Change".
  */
 
-/** Its text, any special majority, and who is left in a further round. @param {Contest} contest @param {boolean} isFurtherRound */
+/** Its text, any special majority or lists, and who is left in a further round. @param {Contest} contest @param {boolean} isFurtherRound */
 function contestLine(contest, isFurtherRound) {
   const question = questionOf(contest);
   const notes = [];
@@ -31,6 +31,10 @@ function contestLine(contest, isFurtherRound) {
   else if (isFurtherRound && !traitsOf(contest.method).isMotion)
     notes.push(t("second.between", { names: worded(question).options.join(", ") }));
   if (["needs", "of", "conditions"].some((rule) => rule in contest.rules)) notes.push(majoritySentence(question));
+  if (hasLists(contest)) {
+    const names = listsOf(contest).map(({ name }) => name);
+    notes.push(asWritten(names.filter(Boolean).join(" · ")), ...listSentences({ formula: contest.rules.formula }));
+  }
   return html`<div>${asWritten(contest.text)} ${notes.map((note) => html`<div class="small soft">${note}</div>`)}</div>`;
 }
 

@@ -6,6 +6,7 @@ import { api } from "../../ui/api.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { listsView } from "../../ui/lists.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { answersTo, conditions } from "../../ui/rules.mjs";
@@ -42,9 +43,12 @@ export function seatsAndMethod({ method, rules, max_choices: marks }) {
 
 /** All that members will be asked. */
 export function wording({ title, description, questions, scheme, unopposed = [], vacancies = [] }) {
+  const hasLists = ({ method }) => traitsOf(method).hasLists;
+  const answers = (question) => html`${asWritten(answersTo(question).join(" · "))}<br />`;
   const asked = (question) => html`
     ${onlyFor(question)} ${title.startsWith(question.text) ? nothing : html`<p class="label">${asWritten(question.text)}</p>`} ${fullText(question.full_text)}
-    <p class="soft">${asWritten(answersTo(question).join(" · "))}<br />${seatsAndMethod(question)} ${conditions(question, true)}</p>
+    ${hasLists(question) ? listsView(question) : nothing}
+    <p class="soft">${hasLists(question) ? nothing : answers(question)}${seatsAndMethod(question)} ${conditions(question, true)}</p>
   `;
   const named = isNamed({ scheme }) ? html`<p><span class="tag">${t("vote.named")}</span></p>` : nothing;
   return html`${named}${description ? html`<p>${asWritten(description)}</p>` : nothing}${questions.map(asked)}${unopposedView({ unopposed, vacancies })}`;

@@ -5,6 +5,7 @@ import { traitsOf } from "../../lib/counting/traits.mjs";
 import { attachmentList } from "../../ui/attachments.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { listsView } from "../../ui/lists.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { answersTo } from "../../ui/rules.mjs";
@@ -32,6 +33,8 @@ function statements(question) {
 /** @param {Question} question @param {number} number @param {boolean} isAboutNominee @param {ChangeLink} changeLink */
 function questionSection(question, number, isAboutNominee, changeLink) {
   const names = answersTo(question).map((name) => html`<li>${asWritten(name)}</li>`);
+  const { marking, hasLists } = traitsOf(question.method);
+  const options = html`<ul class="reviewed-options ${marking === "one" ? "" : "several"}">${names}</ul>`;
   const rules = announcedRules(question, isAboutNominee).map(
     ([term, text]) => html`<div><dt>${term}</dt><dd>${text}</dd></div>`,
   );
@@ -40,7 +43,7 @@ function questionSection(question, number, isAboutNominee, changeLink) {
     <div>
       <div class="split"><h3>${asWritten(question.text)}</h3>${changeLink(t("questions.number", { number }))}</div>
       ${fullText(question.full_text)}
-      <ul class="reviewed-options ${traitsOf(question.method).marking === "one" ? "" : "several"}">${names}</ul>
+      ${hasLists ? listsView(question) : options}
       ${statements(question)}
       <dl class="reviewed-rules">${rules}</dl>
     </div>

@@ -5,7 +5,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
 import { candidateTable } from "../contests/candidates.mjs";
 import { facesYesOrNo } from "../contests/checks.mjs";
-import { byMethod, methodsFor, seatsOf } from "../contests/contest.mjs";
+import { byMethod, hasLists, methodsFor, seatsOf } from "../contests/contest.mjs";
 import { seatsField } from "../contests/parts.mjs";
 import { tieSentence } from "../contests/ties.mjs";
 
@@ -13,7 +13,8 @@ const USUAL_METHODS = ["irv", "stv", "plurality", "approval"];
 
 /** @param {import("../contests/form.mjs").ContestForm} form */
 export function candidateFields(form) {
-  const { contest } = form;
+  const { contest, desk } = form;
+  if (hasLists(contest)) return html`<p><a href=${desk.addressOf("questions")}>${t("lists.edit")}</a></p>`;
   const methods = methodsFor(seatsOf(contest)).filter((name) => USUAL_METHODS.includes(name));
   const method = form.field("way", t("way"), contest.method, (name) => form.change(byMethod(contest, name)), {
     hint: t(`way.${contest.method}.count`),

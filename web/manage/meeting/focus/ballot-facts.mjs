@@ -6,6 +6,7 @@ import { isYesNo } from "../../../lib/definitions/yes-no.mjs";
 import { isNamed } from "../../../lib/scheme/name.mjs";
 import { asWritten } from "../../../ui/components.mjs";
 import { t } from "../../../ui/i18n.mjs";
+import { listsView } from "../../../ui/lists.mjs";
 import { fullText } from "../../../ui/motion.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { answersTo, quorumSentence, seatSentences, winningSentences } from "../../../ui/rules.mjs";
@@ -47,7 +48,7 @@ export function ballotView(vote, { hasFacts }) {
   const questionView = (question) => html`${onlyFor({ groups: question.groups })}
     ${vote.title.startsWith(question.text) ? nothing : html`<p class="now-question">${asWritten(question.text)}</p>`}
     ${fullText(question.full_text)}
-    <p class="now-answers">${asWritten(answersTo(question).join(" · "))}</p>
+    ${traitsOf(question.method).hasLists ? listsView(question) : html`<p class="now-answers">${asWritten(answersTo(question).join(" · "))}</p>`}
     ${hasFacts ? factsView(vote, question) : nothing}`;
   return html`${vote.description ? html`<p class="lines">${asWritten(vote.description)}</p>` : nothing}
     ${vote.questions.map(questionView)} ${unopposedView({ unopposed: vote.unopposed, vacancies: vote.vacancies })}`;

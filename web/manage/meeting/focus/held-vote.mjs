@@ -1,6 +1,7 @@
 // @ts-check
 // The card of a vote that is over: its count or its result, and the ruling or the round that is due.
 
+import { traitsOf } from "../../../lib/counting/traits.mjs";
 import { api } from "../../../ui/api.mjs";
 import { verdictsView } from "../../../ui/charts/verdicts.mjs";
 import { asWritten, button, notice, progress } from "../../../ui/components.mjs";
@@ -149,7 +150,9 @@ export class HeldVote {
       const text = t("desk.vacant", { count: seats, title });
       // A seat that no further round can fill needs an election of its own.
       const onClick = results.next_round?.includes(question) ? nominate : this.focus.editing.elect;
-      const offer = isOffered ? linkButton(t("desk.vacant.nominate"), onClick) : nothing;
+      const isByLists = traitsOf(results.questions[question]?.method).hasLists;
+      const label = t(isByLists ? "desk.vacant.elect" : "desk.vacant.nominate");
+      const offer = isOffered ? linkButton(label, onClick) : nothing;
       return notice({ kind: "warn", text: html`${text} ${offer}` });
     });
   }

@@ -9,7 +9,7 @@ import { linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { radioButtons } from "../../choices.mjs";
-import { tieSentence } from "../../contests/ties.mjs";
+import { tieRules, tieSentence } from "../../contests/ties.mjs";
 import { Dialog } from "../../dialog.mjs";
 import { Edit } from "../../draft/edit.mjs";
 import { submitting } from "../../form.mjs";
@@ -18,8 +18,6 @@ import { submitting } from "../../form.mjs";
  * @import { Contest } from "../../contests/contest.mjs"
  * @import { Vote } from "../business.mjs"
  */
-
-const RULES = ["decide", "open", "lot"];
 
 /** @param {{method: string}} question */
 const isElection = ({ method }) => !traitsOf(method).isMotion;
@@ -66,7 +64,7 @@ export class TieRule {
   /** @param {Edit} edit @param {Contest} contest @param {number} number */
   #choice(edit, contest, number) {
     /** @type {import("../../choices.mjs").Option[]} */
-    const options = RULES.map((ties) => [
+    const options = tieRules(contest).map((ties) => [
       ties,
       t(`electing.ties.${ties}`),
       tieSentence({ ...contest, rules: { ties } }),
