@@ -218,9 +218,15 @@ function questions({ questions: asked, withdrawn, statements = [], one_office: o
     const title = link ? html`<a href=${link} rel="noopener noreferrer">${asWritten(name)}</a>` : asWritten(name);
     return html`<li>${photo ? html`<img class="photo" src=${photo} alt="" />` : nothing}<strong>${title}</strong>${withdrawn[number].includes(at) ? html` <span class="tag warn">${t("e.withdrawn")}</span>` : nothing}${texts.map((part) => html`<div>${prose(part)}</div>`)}</li>`;
   };
+  const candidates = (question, number) => {
+    const lines = worded(question).options.map(option(question, number));
+    const list = ({ name, candidates: people }) => html`<h4>${asWritten(name)}</h4>
+      <ul class="options">${people.map((person) => lines[question.options.indexOf(person)])}</ul>`;
+    return question.rules?.lists?.map(list) ?? html`<ul class="options">${lines}</ul>`;
+  };
   const one = (question, number) => html`
     <section class="card"><h3>${asWritten(question.text)}</h3>${fullText(question.full_text)}<p class="hint">${methodSentence(question, Boolean(meeting))}</p>
-      <ul class="options">${worded(question).options.map(option(question, number))}</ul></section>
+      ${candidates(question, number)}</section>
   `;
   return html`<h2>${t("e.questions")}</h2>${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing}${asked.map(one)}`;
 }

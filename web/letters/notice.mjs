@@ -8,6 +8,15 @@ import { traitsOf } from "../lib/counting/traits.mjs";
  * @typedef {{place: string, chair: string, items: string[]}} Notice Each item has its title, and below it its wording.
  */
 
+/** Names the candidates in one line, or in one for each list. @param {Schemas["Question"]} question @returns {string[]} */
+function candidateLines({ method, options, rules }) {
+  const { isMotion, hasLists } = traitsOf(method);
+  if (isMotion) return [];
+  if (!hasLists) return [options.filter((_, at) => at !== rules?.none_of_these).join(", ")];
+  const lists = /** @type {import("../lib/counting/list-rules.mjs").CandidateList[]} */ (rules?.lists ?? []);
+  return lists.map(({ name, candidates }) => `${name}: ${candidates.join(", ")}`);
+}
+
 /** @param {Schemas["MeetingView"]} meeting @returns {Notice} */
 export function noticeOf({ agenda, votes }) {
   const items = (agenda?.items ?? []).map(({ id, title, text }) => {
@@ -15,9 +24,7 @@ export function noticeOf({ agenda, votes }) {
     const wording = questions.flatMap((question) => [
       question.text === title ? "" : question.text,
       question.full_text,
-      traitsOf(question.method).isMotion
-        ? ""
-        : question.options.filter((_, at) => at !== question.rules?.none_of_these).join(", "),
+      ...candidateLines(question),
     ]);
     return [title, text, ...wording].filter(Boolean).join("\n");
   });

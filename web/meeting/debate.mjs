@@ -4,6 +4,7 @@
 import { traitsOf } from "../lib/counting/traits.mjs";
 import { asWritten } from "../ui/components.mjs";
 import { locale, parts, t } from "../ui/i18n.mjs";
+import { listsView } from "../ui/lists.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { conditions, worded } from "../ui/rules.mjs";
@@ -17,8 +18,15 @@ import { conditions, worded } from "../ui/rules.mjs";
 export const askedView = (question) => html`
   <h2><bdi>${question.text}</bdi></h2>
   ${fullText(question.fullText ?? question.full_text)}
-  ${traitsOf(question.method).isMotion ? nothing : html`<ul class="options">${worded(question).options.map((/** @type {string} */ name) => html`<li>${asWritten(name)}</li>`)}</ul>`}
+  ${traitsOf(question.method).isMotion ? nothing : candidatesView(question)}
   <p class="hint">${seatsSentence(question)} ${conditions(question, true)}</p>`;
+
+/** @param {Schemas["Question"]} question */
+function candidatesView(question) {
+  if (traitsOf(question.method).hasLists) return listsView(question);
+  const names = worded(question).options.map((/** @type {string} */ name) => html`<li>${asWritten(name)}</li>`);
+  return html`<ul class="options">${names}</ul>`;
+}
 
 /** One seat goes without saying, as on the ballot. @param {Schemas["Question"]} question */
 const seatsSentence = ({ rules }) => (Number(rules?.seats) > 1 ? t("vote.seats", { count: Number(rules?.seats) }) : "");

@@ -12,6 +12,7 @@ import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
 import { oneAtATime, pauseMs } from "../ui/live.mjs";
 import { mayPass, online } from "../vote/paper.mjs";
+import { loadForms } from "../vote/question.mjs";
 import { Batch } from "./batch.mjs";
 import { Slip } from "./slip.mjs";
 import { isVoid } from "./state.mjs";
@@ -154,6 +155,7 @@ export class Round {
     const { seat } = this;
     demand(this.definition.meeting?.id === hex(unbase64url(seat.id)), "the vote is not of this meeting");
     this.eid = frameHash("election", unbase64url(definition));
+    await this.#persist(() => loadForms(this.definition.questions));
     this.scheme = await this.#persist(() => loadVoting({ scheme: this.definition.scheme }));
     if (this.isOpen) await this.#persist(() => seat.log.confirmOpening(unbase64url(this.id), this.eid, opening));
     if (isNews && this.isOpen) {

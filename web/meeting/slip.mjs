@@ -9,7 +9,7 @@ import { api, casting, isSignedOut } from "../ui/api.mjs";
 import { ask } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { worded } from "../ui/rules.mjs";
-import { nameOf } from "../vote/answers.mjs";
+import { nameOf, namesLine } from "../vote/answers.mjs";
 import { newestCorrection, Paper } from "../vote/paper.mjs";
 import * as kit from "../vote/protocol.mjs";
 import { hasBegun } from "../vote/screens.mjs";
@@ -182,7 +182,7 @@ export class Slip extends Paper {
     const [question, ...others] = this.asked.map((number) => worded(this.definition.questions[number]));
     const chosen = this.marks[this.asked[0]]?.chosen ?? [];
     if (isNamed(this.definition) && !others.length && !this.wasSealed)
-      this.namedAnswer = chosen.map((mark) => nameOf(question, mark)).join(", ");
+      this.namedAnswer = namesLine(chosen.map((mark) => nameOf(question, mark)));
     super.isRecorded(recorded);
   }
 

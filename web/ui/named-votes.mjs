@@ -3,7 +3,7 @@
 
 import { blankMeansAbstain } from "../lib/counting/conditions.mjs";
 import { traitsOf } from "../lib/counting/traits.mjs";
-import { formOf, marksOf, ranksOf } from "../vote/answers.mjs";
+import { formOf, nameOf as markName, marksOf, namesLine, ranksOf } from "../vote/answers.mjs";
 import { api, explain, isSignedOut } from "./api.mjs";
 import { asWritten, notice } from "./components.mjs";
 import { locale, parts, t } from "./i18n.mjs";
@@ -34,9 +34,11 @@ export function answerText(question, answer) {
   const marks = marksOf(question, answer);
   if (marks.nobody) return t(blankMeansAbstain(question) ? "charts.abstain" : "named.blank");
   const candidates = [...question.options, ...(question.declared ?? [])];
-  const names = marks.chosen.map((mark) => (typeof mark === "string" ? mark : candidates[mark]));
+  const names = marks.chosen.map((mark) =>
+    typeof mark === "string" ? mark : (candidates[mark] ?? markName(question, mark)),
+  );
   const form = formOf(question);
-  if (form === "one" || form === "some") return names.join(", ");
+  if (traitsOf(question.method).ticks) return namesLine(names);
   if (form === "order" || form === "levels") {
     const ranks = ranksOf(marks);
     return names.map((name, place) => `${ranks[place]}. ${name}`).join(", ");

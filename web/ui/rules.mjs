@@ -68,6 +68,7 @@ export function winningSentences(question, inMeeting = false, inFull = false) {
   const yesNo = isYesNo(question) && t("rule.yes_no", { name: question.options[0] });
   const sentences = [
     ...countingSentences(question),
+    inFull && rules.list_votes && t("rule.list_votes"),
     ...listSentences(rules),
     yesNo,
     majoritySentence({ method, rules }, inMeeting) || (!yesNo && mostVotes),
@@ -84,6 +85,7 @@ export function quorumSentence({ quorum, quorum_by: by = "heads", quorum_of: who
 }
 
 const TIE_MESSAGES = { lot: "rule.ties.lot", open: "rule.ties", decide: "rule.ties.decide.election" };
+const LIST_TIE_MESSAGES = { lot: "rule.ties.lists", decide: "rule.ties.decide" };
 
 /**
  * Returns the key of the message that tells voters what a tie does. An election without a rule draws lots.
@@ -93,8 +95,7 @@ export function tieMessage(question) {
   const { method, rules = {} } = question;
   if (isYesNo(question)) return "";
   if (traitsOf(method).isMotion) return rules.ties ? "rule.ties.decide" : "";
-  const { ties = "lot" } = rules;
-  return ties === "lot" && traitsOf(method).hasLists ? "rule.ties.lists" : TIE_MESSAGES[ties];
+  return (traitsOf(method).hasLists ? LIST_TIE_MESSAGES : TIE_MESSAGES)[rules.ties ?? "lot"];
 }
 
 /** Says all the rules of a question that its method does not. @param {any} question */

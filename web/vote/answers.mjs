@@ -5,7 +5,8 @@ import { traitsOf } from "../lib/counting/traits.mjs";
 /**
  * @typedef {object} Marks
  * @property {boolean} nobody The voter said so: a blank answer is never an oversight.
- * @property {(number | string)[]} chosen Options by number and names written in, in the order of the taps.
+ * @property {(number | string)[]} chosen Options by number and names written in, in the order of the taps. A
+ *   candidate who gets several votes is in it once for each.
  * @property {boolean[]} level For each place in `chosen`: whether it stands level with the one before.
  * @property {Record<number, number | string>} given Option to grade or points; a text was typed, and is no points.
  */
@@ -15,6 +16,10 @@ export const unmarked = () => ({ nobody: false, chosen: [], level: [], given: {}
 
 /** How a question is answered. */
 export const formOf = ({ method }) => traitsOf(method).marking;
+
+/** Tells whether the voter has several votes, and gives each candidate a number of them. */
+export const givesSeveral = (question) =>
+  traitsOf(question.method).repeatsMarks && (question.maxChoices ?? question.max_choices) > 1;
 
 /** The most points that one option can be given. */
 export const mostPoints = ({ method, rules }) => (traitsOf(method).hasFinalists ? 5 : (rules.max_score ?? 10));
@@ -81,6 +86,8 @@ export function answerOf(question, marks, normalForm) {
     case "grades":
     case "points":
       return perOption((option) => marks.given[option]);
+    case "votes":
+      return [...marks.chosen].sort((first, second) => first - second);
     default:
       return marks.chosen.map((mark) => (typeof mark === "string" ? normalForm(mark) : mark));
   }
@@ -110,7 +117,19 @@ export function written(question, marks, name, normalForm) {
   return isFull || isTooLong || !wanted ? null : toggled(question, marks, name.trim());
 }
 
-export const nameOf = (question, mark) => (typeof mark === "string" ? mark : question.options[mark]);
+/** Returns the name of a candidate, or of a list: lists are numbered after the options. */
+export const nameOf = ({ options, rules }, mark) =>
+  typeof mark === "string" ? mark : (options[mark] ?? rules?.lists?.[mark - options.length]?.name);
+
+/** Returns each mark once, with the number of its votes. @template T @param {T[]} chosen @returns {[T, number][]} */
+export const tallied = (chosen) =>
+  [...new Set(chosen)].map((mark) => [mark, chosen.filter((other) => other === mark).length]);
+
+/** Joins the names on a ballot, as in "Ada ×2, Bo". @param {string[]} names One for each mark. */
+export const namesLine = (names) =>
+  tallied(names)
+    .map(([name, votes]) => (votes > 1 ? `${name} ×${votes}` : name))
+    .join(", ");
 
 /** The marks without those for the candidates with these names; null if there are none. */
 export function withoutCandidates(question, marks, names, normalForm) {

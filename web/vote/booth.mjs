@@ -280,6 +280,7 @@ export class Booth extends Paper {
     }
     // If the link is wrong, nothing is lost by beginning anew.
     if (!isBegun && this.code && this.canHandOver) await voter.resumeLink(this.election, this.code);
+    await this.kit.loadForms(this.election.definition.questions);
     this.read(this.election.definition, this.election.group);
     [this.corrected, this.#correctedAt] = [this.election.corrected, newestCorrection(this.shown)];
     this.unmarkWithdrawn();
@@ -402,6 +403,7 @@ export class Booth extends Paper {
     if (!scheme.isReserved(kept)) return false;
     this.kit = await loadProtocol();
     this.#readKept(kept);
+    await this.kit.loadForms(this.definition.questions);
     this.#reserved = { eid: kept.eid, definition: this.definition };
     this.show("choose");
     this.#readCorrections().catch(() => {}); // The cast tries again, and tells.

@@ -157,7 +157,8 @@ function answer(asked, marks, seed = "", withdrawn = []) {
   const form = answers.formOf(question);
   if (marks.nobody)
     return html`<p class="soft">${t(traitsOf(question.method).isMotion ? "vote.abstain" : "vote.blank")}</p>`;
-  if (form === "one" || form === "some") {
+  if (form === "votes") return votesGiven(question, marks);
+  if (["one", "some", "list"].includes(form)) {
     return html`<ul class="chosen">${marks.chosen.map((mark) => html`<li>${name(mark)}</li>`)}</ul>`;
   }
   if (form === "order" || form === "levels") {
@@ -169,6 +170,20 @@ function answer(asked, marks, seed = "", withdrawn = []) {
   const given = (value) => (value === undefined ? "–" : (question.grades[value] ?? value));
   const line = (option) => html`<dt>${name(option)}</dt><dd>${asWritten(given(marks.given[option]))}</dd>`;
   return html`<dl class="chosen">${orderOf(asked, seed, withdrawn).map(line)}</dl>`;
+}
+
+/** Shows each candidate with their list and their votes, and how many votes stay unused. */
+function votesGiven(question, marks) {
+  const line = ([mark, votes]) => {
+    const name = answers.nameOf(question, mark);
+    const list = question.rules.lists?.find(({ candidates }) => candidates.includes(name));
+    const number = html`<span class="tag">${t("vote.given", { count: votes })}</span>`;
+    return html`<li><span>${asWritten(name)} ${list ? html`<span class="hint">${asWritten(list.name)}</span>` : nothing}</span>
+      ${answers.givesSeveral(question) ? number : nothing}</li>`;
+  };
+  const count = question.maxChoices - marks.chosen.length;
+  return html`<ul class="chosen votes">${answers.tallied(answers.answerOf(question, marks)).map(line)}</ul>
+    ${count ? notice({ kind: "warn", text: t("vote.unused", { count }) }) : nothing}`;
 }
 
 /** The ballot as the published seed opens it. @param {Booth} booth */

@@ -15,6 +15,7 @@ export { loadVoting } from "../lib/scheme/voter.mjs";
 export { pickFile, saveFile } from "../ui/files.mjs";
 export { answerOf, isAnswered, isReadable, unmarked, withoutCandidates, written } from "./answers.mjs";
 export { PrivateLink, waysOut } from "./devices.mjs";
+export { loadForms } from "./question.mjs";
 export { codeEnding, isHolder, memberLine, nameOf, storeOf, voteOf } from "./whose.mjs";
 
 /** @import { SchemeVoting } from "../schemes/interface.mjs" */

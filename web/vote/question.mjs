@@ -26,7 +26,20 @@ import { orderOf } from "./order.mjs";
  * @property {(name: string) => boolean} onWrite Takes a name written in; false where it cannot.
  */
 
-/** @param {Asked} given */
+/** @type {typeof import("./list-forms.mjs") | undefined} */
+let listForms;
+
+const needsListForms = ({ method }) => traitsOf(method).hasLists || traitsOf(method).repeatsMarks;
+
+/** Tells whether a question can be drawn without `loadForms`. @param {{method: string}} question */
+export const hasForm = (question) => Boolean(listForms) || !needsListForms(question);
+
+/** Loads the forms that only some methods need. @param {{method: string}[]} questions */
+export async function loadForms(questions) {
+  if (!questions.every(hasForm)) listForms = await import("./list-forms.mjs");
+}
+
+/** Draws a question for which `hasForm` holds. @param {Asked} given */
 export function questionView(given) {
   const { withdrawn = [] } = given;
   const question = { ...worded(given.question), late: given.statements };
@@ -40,7 +53,7 @@ export function questionView(given) {
       <p class="hint" id="${id}-rule">${rule({ ...asked, question: given.question })}</p>
       ${withdrawn.length ? notice({ kind: "warn", text: parts("vote.withdrawn", { names: asWritten(withdrawn.join(", ")) }) }) : nothing}
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
-      ${FORMS[answers.formOf(question)](asked)}
+      ${needsListForms(question) ? listForms.listForm(asked) : FORMS[answers.formOf(question)](asked)}
     </section>
   `;
 }
@@ -48,11 +61,15 @@ export function questionView(given) {
 /** @param {Asked} asked */
 function rule({ question, shown, inMeeting }) {
   if (traitsOf(question.method).isMotion || isYesNo(question)) return conditions(question, inMeeting);
-  const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);
-  const most = Math.min(answers.most(question), shown.length + (question.writeIns ?? 0));
-  const how = t(`vote.rule.${form}`, { count: most, best: answers.mostPoints(question) });
+  const how = needsListForms(question) ? listForms.listInstruction(question) : instruction(question, shown);
   const count = question.rules?.seats;
   return `${count > 1 ? t("vote.seats", { count }) : ""} ${how} ${conditions(question, inMeeting)}`.trim();
+}
+
+function instruction(question, shown) {
+  const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);
+  const most = Math.min(answers.most(question), shown.length + (question.writeIns ?? 0));
+  return t(`vote.rule.${form}`, { count: most, best: answers.mostPoints(question) });
 }
 
 const MOST_SHOWN = 21;
@@ -177,7 +194,7 @@ function grading(asked) {
 }
 
 /** A blank answer is said, not left. */
-function nobody({ question, number, marks, onChange }, type) {
+export function nobody({ question, number, marks, onChange }, type) {
   return choice({
     ...{
       name: `q${number}`,
@@ -216,12 +233,12 @@ function writeIn({ question, number, onWrite }) {
 const marksOf = ({ shown, marks }) => [...shown, ...marks.chosen.filter((mark) => typeof mark === "string")];
 
 /** A name, behind its photo if there is one. */
-function named(question, mark) {
+export function named(question, mark) {
   const photo = typeof mark === "number" && question.about?.[mark]?.photo;
   return html`${photo ? html`<img class="photo" src=${photo} alt="" />` : nothing}${asWritten(answers.nameOf(question, mark))}`;
 }
 
-const hint = (text) => (text ? html`<span class="hint">${text}</span>` : nothing);
+export const hint = (text) => (text ? html`<span class="hint">${text}</span>` : nothing);
 
 /** What the organiser says of an option, with a link that tells its page nothing of this one. */
 export function about(question, option) {

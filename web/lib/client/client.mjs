@@ -22,7 +22,8 @@ export { NoAnswer, Refused, Untrusted };
 /**
  * @typedef {() => Promise<string>} AskCode Gives the code that was mailed just now.
  * @typedef {{id: string, email: string, roles: string[]}} User
- * @typedef {(number | string)[][]} Answers One list for each question: see docs/reference/counting.md.
+ * @typedef {(number | string)[][]} Answers One list for each question: see docs/reference/counting.md. Several
+ *   votes are in ascending order, as in `[0, 0, 2]`, and party lists are numbered after the options.
  * @typedef {import("#api").Schemas["ElectionView"]} Election
  * @typedef {import("#api").Schemas["ElectionList"]["elections"][number]} ListedElection
  * @typedef {import("#api").Schemas["ElectorView"]} Voter

@@ -2,7 +2,7 @@
 // Shares the answers of raised hands with the committee's other devices, until they are recorded.
 
 import { api, NoAnswer } from "../../ui/api.mjs";
-import { cellOf, marksOf, typedFor } from "../paper/typing.mjs";
+import { cellOf, isAnsweredByTicks, marksOf, typedFor } from "../paper/typing.mjs";
 
 /**
  * @import { Member } from "../paper/typing.mjs"
@@ -23,6 +23,7 @@ export const partOf = (form, member) => form.partsOf({ key: member.id, voters: [
 export async function shareHand(form, member) {
   const part = partOf(form, member);
   const { question, typed } = part;
+  if (!isAnsweredByTicks(question)) return true; // Numbers are entered after the close, and a note would lose them.
   const answer = marksOf(question, typed).filter((mark) => typed.cells[cellOf(mark)]);
   try {
     await api.put(`${pathOf(form)}/${member.id}`, { answer });

@@ -14,8 +14,8 @@ import { act } from "../codes/acts.mjs";
 import { named, someOf } from "../codes/names.mjs";
 import { forget, keep, kept } from "../draft/keep.mjs";
 import { PaperForm } from "../paper/form.mjs";
-import { memberName } from "../paper/summary.mjs";
-import { isSingleChoice, takesTotals } from "../paper/typing.mjs";
+import { markName, memberName } from "../paper/summary.mjs";
+import { isAnsweredByTicks, isSingleChoice, optionsOf } from "../paper/typing.mjs";
 import { PaperVotes } from "../paper/votes.mjs";
 import { inOrder } from "../roll/roll-pages.mjs";
 import { adoptHands, partOf, shareHand } from "./hand-notes.mjs";
@@ -32,8 +32,8 @@ import { comparisonView, readReports, sendingView } from "./teller-counts.mjs";
 /** @param {PaperForm} form */
 const unsentName = (form) => `unsent:${form.votes.election.id}`;
 
-/** Rankings, grades and several questions are entered after the close. @param {PaperForm} form */
-const isAnsweredAtOnce = ({ votes: { questions } }) => questions.length === 1 && takesTotals(questions[0]);
+/** Rankings, grades, numbers of votes and several questions are entered after the close. @param {PaperForm} form */
+const isAnsweredAtOnce = ({ votes: { questions } }) => questions.length === 1 && isAnsweredByTicks(questions[0]);
 
 /** The log has who raised a hand, but a restart of all servers can lose the answer. @param {PaperForm} form @param {Member} member */
 const lacksAnswer = (form, member) =>
@@ -355,14 +355,14 @@ export class Hands {
     if (more.length || !isSingleChoice(question) || hands.length < 2 || !open.length) return nothing;
     const undirected = open.filter(({ pile }) => !pile.voters.some(({ id }) => directed.includes(id)));
     const others = undirected.length ? undirected : open;
-    /** @param {string} name @param {number} option */
-    const offer = (name, option) => {
+    /** @param {number} option */
+    const offer = (option) => {
       const onClick = () => {
         for (const part of others) form.change(part, { cells: { [option]: String(part.pile.voters.length) } });
       };
-      return button(t("hands.rest", { name }), { onClick });
+      return button(t("hands.rest", { name: markName(question, option) }), { onClick });
     };
-    return html`<div class="actions">${question.options.map(offer)}</div>
+    return html`<div class="actions">${optionsOf(question).map(offer)}</div>
       ${others.length < open.length ? html`<p class="small soft">${t("desk.totals.others")}</p>` : nothing}`;
   }
 }

@@ -127,15 +127,32 @@ export class PaperForm {
   #fields(part) {
     if (!typing.takesTotals(part.question)) return this.#oneByOne(part);
     const [first, ...others] = part.pile.voters;
-    if (!others.length && !first.slip) return this.choices(part);
-    const hint = typing.isSingleChoice(part.question) ? "paper.totals" : "paper.totals.several";
-    return html`<p class="hint">${t(hint)}</p>
-      <div class="totals">${[...this.#marks(part), ...this.#noMarks(part)].map(([cell, label]) => this.#cell(part, cell, label))}</div>`;
+    const { question } = part;
+    if (!others.length && !first.slip && typing.isAnsweredByTicks(question)) return this.choices(part);
+    const several = typing.isAnsweredByTicks(question) ? "paper.totals.several" : "paper.totals.votes";
+    const hint = typing.isSingleChoice(question) ? "paper.totals" : several;
+    return html`<p class="hint">${t(hint)}</p>${this.#totals(part)}`;
   }
 
-  /** The cell of each mark, with its label. @param {Part} part */
-  #marks = ({ question, typed }) =>
-    typing.marksOf(question, typed).map((mark) => [typing.cellOf(mark), markName(question, mark)]);
+  /** Draws a field for each total. The people of an open list stand under its name. @param {Part} part */
+  #totals(part) {
+    /** @param {string[][]} cells */
+    const grid = (cells) =>
+      html`<div class="totals">${cells.map(([cell, label]) => this.#cell(part, cell, label))}</div>`;
+    const { hasLists, repeatsMarks } = traitsOf(part.question.method);
+    if (!(hasLists && repeatsMarks)) return grid([...this.#marks(part), ...this.#noMarks(part)]);
+    const lists = typing
+      .marksByList(part.question)
+      .map(
+        ({ name, marks }) =>
+          html`<div class="list-totals"><h3>${asWritten(name)}</h3>${grid(this.#marks(part, marks))}</div>`,
+      );
+    return html`${lists}${grid(this.#noMarks(part))}`;
+  }
+
+  /** The cell of each mark, with its label. @param {Part} part @param {Answer} [marks] */
+  #marks = ({ question, typed }, marks = typing.marksOf(question, typed)) =>
+    marks.map((mark) => [typing.cellOf(mark), markName(question, mark)]);
 
   /** Returns the cells beside the marks, with their labels. Nobody raises a spoilt hand. @param {Part} part */
   #noMarks({ pile, question }) {
@@ -166,7 +183,7 @@ export class PaperForm {
       return choice({ name: id, value: cell, label: asWritten(label), type, checked, disabled, onChange });
     };
     const error = [...marks, "blank"].map((cell) => this.desk.errorAt(`${id}-${cell}`)).find(Boolean);
-    return html`<div class="answers" id="${id}-0" tabindex="-1">
+    return html`<div class="answers" id="${id}-${marks[0]}" tabindex="-1">
         ${[...this.#marks(part), ...(offersAbstention ? [] : this.#noMarks(part))].map(offer)}</div>
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}`;
   }

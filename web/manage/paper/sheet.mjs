@@ -3,6 +3,7 @@
 
 import { blankMeansAbstain, isFor } from "../../lib/counting/conditions.mjs";
 import { STARS } from "../../lib/counting/forms.mjs";
+import { listsOf } from "../../lib/counting/list-rules.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { isYesNo } from "../../lib/definitions/yes-no.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
@@ -12,6 +13,7 @@ import { askWords, t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { tieMessage, USUAL_NONE } from "../../ui/rules.mjs";
+import { givesSeveral } from "../../vote/answers.mjs";
 import { formOf, takesTotals } from "./typing.mjs";
 
 /**
@@ -32,6 +34,12 @@ export async function sheetWords(language) {
 /** @param {Schemas["Question"]} question @param {Words} say */
 function instruction(question, say) {
   const { max_choices: count, method, rules } = question;
+  if (traitsOf(method).marking === "list") return say("sheet.closed");
+  if (rules?.list_votes) return say("sheet.entry");
+  if (givesSeveral(question)) {
+    const cap = Number(rules?.per_candidate ?? count);
+    return `${say("sheet.votes", { count })} ${cap < count ? say("rule.per_candidate", { number: cap }) : ""}`.trim();
+  }
   if (takesTotals(question)) return count === 1 ? say("sheet.one") : say("sheet.some", { count });
   return say(`sheet.${formOf(question)}`, {
     count,
@@ -59,7 +67,8 @@ function answers(question, say) {
 function lines(question, withdrawn, say) {
   const { grades = [], write_ins: writeIns = 0 } = question;
   const options = answers(question, say);
-  const box = html`<span class="box ${takesTotals(question) || grades.length ? "round" : ""}"></span>`;
+  const takesCross = (takesTotals(question) && !givesSeveral(question)) || grades.length > 0;
+  const box = html`<span class="box ${takesCross ? "round" : ""}"></span>`;
   /** @param {string} name @param {number} at */
   const label = (name, at) =>
     withdrawn.includes(at) ? html`<s>${asWritten(name)}</s> ${say("sheet.withdrawn")}` : asWritten(name);
@@ -70,10 +79,27 @@ function lines(question, withdrawn, say) {
     const heading = (/** @type {string} */ grade) => html`<th scope="col">${asWritten(grade)}</th>`;
     return html`<table><thead><tr><td></td>${grades.map(heading)}</tr></thead><tbody>${options.map(row)}</tbody></table>`;
   }
+  if (traitsOf(question.method).hasLists) return listLines(question, box, (name) => label(name, options.indexOf(name)));
   const written = Array(writeIns).fill(html`<li>${box}<span class="blank-line">${say("sheet.write")}</span></li>`);
   const line = (/** @type {string} */ name, /** @type {number} */ at) =>
     html`<li>${box}<span>${label(name, at)}</span></li>`;
   return html`<ul>${options.map(line)}${written}</ul>`;
+}
+
+/**
+ * Draws each list above its people, with a box at whatever can be marked.
+ * @param {Schemas["Question"]} question @param {unknown} box @param {(name: string) => unknown} label
+ */
+function listLines({ method, rules = {} }, box, label) {
+  const isClosed = traitsOf(method).marking === "list";
+  /** @param {string} name @param {number} place */
+  const person = (name, place) =>
+    html`<li>${isClosed ? html`<span class="position">${place + 1}.</span>` : box}<span>${label(name)}</span></li>`;
+  const lists = listsOf({ rules }).map(
+    ({ name, candidates }) => html`<div>
+      <h3>${isClosed || rules.list_votes ? box : nothing}${asWritten(name)}</h3><ul>${candidates.map(person)}</ul></div>`,
+  );
+  return html`<div class="lists">${lists}</div>`;
 }
 
 /**

@@ -9,6 +9,7 @@ import { labelOf } from "../../lists/members.mjs";
 import { asWritten, table } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { givesSeveral, nameOf } from "../../vote/answers.mjs";
 import { cellOf, formOf, marksOf, takesTotals, typedFor } from "./typing.mjs";
 
 /**
@@ -23,9 +24,8 @@ import { cellOf, formOf, marksOf, takesTotals, typedFor } from "./typing.mjs";
 export const memberName = (member) => member.name || labelOf(member) || (member.erased ? t("named.erased") : member.id);
 
 /** @param {any} question @param {number | string} mark @returns {string} */
-export function markName({ options }, mark) {
-  if (typeof mark === "string") return mark;
-  return options[mark] ?? t(mark === OVERVOTED ? "paper.overvote" : "paper.skipped");
+export function markName(question, mark) {
+  return nameOf(question, mark) ?? t(mark === OVERVOTED ? "paper.overvote" : "paper.skipped");
 }
 
 /** Names the ballots that have no valid mark. @param {any} question @param {string} cell "blank" or "spoilt" */
@@ -72,10 +72,13 @@ function rowsOf(question, count) {
 /** @param {import("./votes.mjs").PaperVotes} votes @param {Batch[]} batches */
 export function summary({ questions, isNamed, voters }, batches) {
   const byId = new Map(voters.map((voter) => [voter.id, voter]));
-  const columns = [{ label: t("paper.answer") }, { label: t("paper.ballots"), number: true }];
   /** @param {QuestionCount} count @param {number} at */
-  const countTable = (count, at) =>
-    ballotsIn(count) ? table({ caption: questions[at].text, columns, rows: rowsOf(questions[at], count) }) : nothing;
+  const countTable = (count, at) => {
+    const question = questions[at];
+    const label = t(givesSeveral(question) ? "paper.number" : "paper.ballots");
+    const columns = [{ label: t("paper.answer") }, { label, number: true }];
+    return ballotsIn(count) ? table({ caption: question.text, columns, rows: rowsOf(question, count) }) : nothing;
+  };
   const piles = batches.map((batch) => {
     const members = batch.voters.flatMap((id) => byId.get(id) ?? []);
     return { name: pileName(members, isNamed), counts: batch.questions };

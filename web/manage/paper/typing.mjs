@@ -4,6 +4,7 @@
 import { isFor } from "../../lib/counting/conditions.mjs";
 import { FORMS, OVERVOTED } from "../../lib/counting/forms.mjs";
 import { NO_NUMBER } from "../../lib/counting/limits.mjs";
+import { listNumbers, listsOf, markable, membersOf, perCandidate } from "../../lib/counting/list-rules.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { normalForm } from "../../lib/definitions/names.mjs";
 import { isAnswer } from "../../lib/format/paper.mjs";
@@ -39,16 +40,36 @@ export const nothingTyped = () => ({ cells: {}, ballots: [], names: [] });
 export const takesTotals = ({ method }) => traitsOf(method).ticks;
 /** @param {any} question */
 export const isSingleChoice = (question) => takesTotals(question) && question.maxChoices === 1;
+/** Tells whether one ballot's answer is a set of ticks, and needs no numbers. @param {any} question */
+export const isAnsweredByTicks = (question) =>
+  isSingleChoice(question) || (takesTotals(question) && !traitsOf(question.method).repeatsMarks);
 /** @param {any} question */
 export const formOf = ({ method }) => FORMS[/** @type {keyof typeof FORMS} */ (method)].form;
 
 /** @param {number | string} mark */
 export const cellOf = (mark) => (typeof mark === "string" ? `name-${encodeURIComponent(mark)}` : String(mark));
 
+/** Returns each list's name with the numbers that can be marked on it, as the paper has them. @param {any} question */
+export function marksByList(question) {
+  const offered = markable(question);
+  const numbers = listNumbers(question);
+  const members = membersOf(question);
+  return listsOf(question).map(({ name }, place) => ({
+    name,
+    marks: [numbers[place], ...members[place]].filter((mark) => offered.includes(mark)),
+  }));
+}
+
+/** Returns the numbers that can be marked, in the order of the paper. @param {any} question @returns {number[]} */
+export const optionsOf = (question) =>
+  traitsOf(question.method).hasLists
+    ? marksByList(question).flatMap(({ marks }) => marks)
+    : [...question.options.keys()];
+
 /** Options by number, and written names. @param {any} question @param {Typed} typed @returns {Answer} */
-export const marksOf = ({ options, declared }, { names }) => [
-  ...options.keys(),
-  ...new Set([...declared.map(normalForm), ...names]),
+export const marksOf = (question, { names }) => [
+  ...optionsOf(question),
+  ...new Set([...question.declared.map(normalForm), ...names]),
 ];
 
 /** @param {{units: number, group: string}} voter */
@@ -77,7 +98,7 @@ function numberIn({ cells }, cell) {
 }
 
 /**
- * Ballots with these totals. The marks are dealt out in turn, so that none is twice on a ballot. Throws Fault.
+ * Ballots with these totals. The marks are dealt out in turn, so that no ballot has too many of one. Throws Fault.
  * @param {any} question @param {Typed} typed @param {number} count So many members are in the pile.
  */
 function fromTotals(question, typed, count) {
@@ -86,16 +107,21 @@ function fromTotals(question, typed, count) {
   const [blank, spoilt] = ["blank", "spoilt"].map((cell) => numberIn(typed, cell) ?? 0);
   const [marked, sum] = [count - blank - spoilt, totals.reduce((all, total) => all + total, 0)];
   const found = sum + blank + spoilt;
-  if (count === 1 && !found) throw new Fault("0", "paper.fault.choose", { found, count });
-  if (question.maxChoices === 1 && sum !== marked) throw new Fault("0", "paper.fault.sum", { found, count });
+  const first = cellOf(marks[0]);
+  if (count === 1 && !found) throw new Fault(first, "paper.fault.choose", { found, count });
+  if (question.maxChoices === 1 && sum !== marked) throw new Fault(first, "paper.fault.sum", { found, count });
   if (marked < 0) throw new Fault("blank", "paper.fault.sum", { found: blank + spoilt, count });
-  const high = totals.findIndex((total) => total > marked);
+  const { repeatsMarks } = traitsOf(question.method);
+  const cap = repeatsMarks ? perCandidate(question) : 1;
+  const high = totals.findIndex((total) => total > marked * cap);
+  if (high >= 0 && cap > 1) throw new Fault(cellOf(marks[high]), "paper.fault.cap", { most: marked * cap, cap });
   if (high >= 0) throw new Fault(cellOf(marks[high]), "paper.fault.high", { marked });
   const most = marked * question.maxChoices;
-  if (sum < marked || sum > most) throw new Fault("0", "paper.fault.marks", { found: sum, marked, most });
+  if (sum < marked || sum > most) throw new Fault(first, "paper.fault.marks", { found: sum, marked, most });
   /** @type {Answer[]} */
   const answers = Array.from({ length: marked }, () => []);
   const dealt = marks.flatMap((mark, at) => Array(totals[at]).fill(mark));
+  if (repeatsMarks) dealt.sort((lower, higher) => lower - higher);
   for (const [turn, mark] of dealt.entries()) answers[turn % marked].push(mark);
   if (!answers.every((answer) => isAnswer(question, answer))) throw new Fault("0", "paper.fault.written");
   return [...answers, ...Array(blank).fill([]), ...Array(spoilt).fill(null)];
