@@ -3,6 +3,8 @@
 One text answers one question, in the form of its method, marks apart by commas (in quotes where a name has one):
 
     list             Ada, 3, +Jane Doe    options by name or number, the first choice first; + writes a name in
+    several votes    Ada, Ada, 3          a name once for each vote, in any order; or Ada=2, 3
+    party lists      Harbour              a list by name or number, where lists can be marked
     ranks, points    Rome=1, 2=4          a number for an option; those left out have none
     grades           Union=Good, 2=3      a grade by name or number
     any              -                    blank
@@ -11,6 +13,7 @@ Numbers are those shown, from 1. `#3` is a number too, where an option is called
 """
 
 import csv
+from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from hashlib import sha256
 from itertools import zip_longest
@@ -18,8 +21,11 @@ from itertools import zip_longest
 from ..voting.choice import InvalidChoice, decode_choice, encode_choice
 from ..voting.counting import METHODS
 from ..voting.counting.conditions import none_of
+from ..voting.counting.cumulative import per_candidate
 from ..voting.counting.method import NO_NUMBER, Form, NumberMethod
-from ..voting.counting.words import conditions
+from ..voting.counting.party_lists import list_numbers, markable, members_of
+from ..voting.counting.traits import traits_of
+from ..voting.counting.words import amount, conditions, tallied_names
 from ..voting.definitions.looks import look
 from ..voting.definitions.question import Question
 from ..voting.write_in import normal_form
@@ -43,7 +49,10 @@ def read_answer(question: Question, text: str) -> Marks:
         return []
     marks = _split(text)
     form = METHODS[question.method].form
-    answer = _list(question, marks) if form is Form.LIST else _numbers(question, form, marks)
+    if _takes_votes(question):
+        answer = _votes(question, marks)
+    else:
+        answer = _list(question, marks) if form is Form.LIST else _numbers(question, form, marks)
     try:
         decode_choice([question], encode_choice([answer]))
     except InvalidChoice as error:
@@ -68,14 +77,41 @@ def show_answer(question: Question, answer: Sequence[int | str]) -> list[str]:
     """What this answer means, one option a line."""
     if not answer:
         return ["blank: nothing is marked"]
+    if _takes_votes(question):
+        return tallied_names(_name(question, mark) for mark in answer)
     form = METHODS[question.method].form
     if form is Form.LIST:
         return [f"{place}. {_name(question, mark)}" for place, mark in enumerate(answer, 1)]
     return [f"{name}: {_said(question, form, int(mark))}" for name, mark in zip(question.options, answer, strict=True)]
 
 
+def _takes_votes(question: Question) -> bool:
+    """Tells whether the answer is votes for people or lists, whose order means nothing."""
+    traits = traits_of(question.method)
+    return traits.repeats_marks or traits.has_lists
+
+
+def _lists(question: Question) -> Iterator[str]:
+    """Shows each list above its people. Only what can be marked has a number."""
+    offered = markable(question)
+
+    def number(mark: int) -> str:
+        return f"{mark + 1:4}" if mark in offered else " " * 4
+
+    for mark, people in zip(list_numbers(question), members_of(question), strict=True):
+        yield f"{number(mark)} {question.candidates[mark]}:"
+        for person in people:
+            yield f"{number(person)}   {question.options[person]}"
+            if question.about:
+                about = question.about[person]
+                yield from (f"         {line}" for line in (*about.text.splitlines(), about.link) if line)
+
+
 def _options(question: Question, whose: str) -> Iterator[str]:
     """Each keeps its number. "None of these" is last."""
+    if traits_of(question.method).has_lists:
+        yield from _lists(question)
+        return
     options = list(enumerate(zip_longest(_numbered(question.options), question.about)))
     if whose and question.shuffle:
         options.sort(key=lambda option: sha256(f"{whose} {question.options[option[0]]}".encode()).digest())
@@ -89,7 +125,18 @@ def _numbered(names: Sequence[str]) -> list[str]:
     return [f"{number:4} {name}" for number, name in enumerate(names, 1)]
 
 
+def _how_to_give_votes(question: Question) -> str:
+    if traits_of(question.method).marking == "list":
+        return "one list"
+    if question.max_choices == 1:
+        return "one list or one person" if question.rules.get("list_votes") else "one person"
+    example = "1, 1, 2 or 1=2, 2" if per_candidate(question) > 1 else "1, 2"
+    return f"up to {question.max_choices} votes, as in {example}"
+
+
 def _how(question: Question) -> str:
+    if _takes_votes(question):
+        return _how_to_give_votes(question)
     match METHODS[question.method].form:
         case Form.LIST:
             most = question.max_choices
@@ -109,7 +156,7 @@ def _how(question: Question) -> str:
 def _name(question: Question, mark: int | str) -> str:
     if isinstance(mark, str):
         return f"{mark} (written in)"
-    return f"{question.options[mark]} ({mark + 1})" if mark >= 0 else "no option"
+    return f"{question.candidates[mark]} ({mark + 1})" if mark >= 0 else "no option"
 
 
 def _said(question: Question, form: Form, number: int) -> str:
@@ -141,6 +188,27 @@ def _list(question: Question, marks: Sequence[str]) -> Marks:
     if len(answer) > question.max_choices:
         raise AnswerError(f"{len(answer)} options are too many: choose at most {question.max_choices}")
     return answer
+
+
+def _votes(question: Question, marks: Sequence[str]) -> Marks:
+    names, offered = question.candidates, markable(question)
+    votes = Counter[int]()
+    for text in marks:
+        name, equals, number = (part.strip() for part in text.rpartition("="))
+        has_number = equals and not _alike(names, text)
+        votes[_pick(names, name if has_number else text)] += _number(number) if has_number else 1
+    for mark in votes:
+        if mark not in offered:
+            advice = "choose a list" if mark < len(question.options) else "vote for its people"
+            raise AnswerError(f"{names[mark]} cannot be marked: {advice}")
+    if not votes.total():
+        raise AnswerError(f"you give no vote; {BLANK} alone is a blank vote")
+    if votes.total() > question.max_choices:
+        raise AnswerError(f"{votes.total()} votes are too many: you have {question.max_choices}")
+    [(favourite, most)] = votes.most_common(1)
+    if most > per_candidate(question):
+        raise AnswerError(f"{names[favourite]} can get at most {amount(per_candidate(question), 'votes')}")
+    return [*sorted(votes.elements())]
 
 
 def _mark(question: Question, text: str) -> int | str:

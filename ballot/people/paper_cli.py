@@ -251,7 +251,8 @@ def _totals(questions: Sequence[Question], batches: Sequence[PaperBatch]) -> dic
         for number, (question, count) in enumerate(zip(questions, batch.questions, strict=True)):
             given = Counter({SPOILT: count.spoilt})
             for line in count.answers:
-                given.update(dict.fromkeys(_in_words(question, line.answer), line.ballots))
+                for words in _in_words(question, line.answer):
+                    given[words] += line.ballots
             totals[min(batch.voters), number] = +given
     return totals
 
@@ -264,9 +265,9 @@ def _in_words(question: Question, answer: Answer) -> list[str]:
         given = [(name, int(mark)) for name, mark in zip(question.options, answer, strict=True) if mark != NO_NUMBER]
         return [", ".join(f"{name} {question.grades[mark] if question.grades else mark}" for name, mark in given)]
     names: dict[int | str, str] = {NO_NUMBER: "(skipped)", OVERVOTED: "(overvote)"}
-    names.update(enumerate(question.options))
+    names.update(enumerate(question.candidates))
     marks = [names.get(mark, str(mark)) for mark in answer]
-    return marks if traits_of(question.method).marking == "some" else [" > ".join(marks)]
+    return marks if traits_of(question.method).ticks else [" > ".join(marks)]
 
 
 def _described(

@@ -12,6 +12,7 @@ from ...voting.counting import METHODS
 from ...voting.counting.conditions import blank_means_abstain
 from ...voting.counting.method import NO_NUMBER, Form
 from ...voting.counting.traits import traits_of
+from ...voting.counting.words import tallied_names
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.question import Question
 from ...voting.weight import Weight
@@ -121,7 +122,7 @@ def answer_text(words: Catalogue, question: Question, answer: Sequence[int | str
     if form is Form.LIST:
         marks = [mark if isinstance(mark, str) else names[mark] if mark >= 0 else "\N{EN DASH}" for mark in answer]
         is_ranked = len(marks) > 1 and not traits_of(question.method).ticks
-        parts = [f"{rank}. {name}" for rank, name in enumerate(marks, 1)] if is_ranked else marks
+        parts = [f"{rank}. {name}" for rank, name in enumerate(marks, 1)] if is_ranked else tallied_names(marks)
     else:
         given = [(int(value), name) for value, name in zip(answer, names, strict=False) if value != NO_NUMBER]
         if form is Form.RANKS:

@@ -1,6 +1,7 @@
 """Reads the paper ballots of an election from files, one for each question, in the formats of `ballot replay count`.
 
-A table may also have the columns `weight` and `group`, or `member`, which say whose ballots a line has.
+A table may also have the columns `weight` and `group`, or `member`, which say whose ballots a line has. Where
+a voter can give several votes to one candidate, the name is repeated, or its column has the number of votes.
 """
 
 from collections import Counter
@@ -11,11 +12,14 @@ from operator import itemgetter
 from pathlib import Path
 from typing import NamedTuple
 
+from msgspec import structs
+
 from ...lists import sheet, workbook
 from ...lists.weights import MARKS, WeightColumn, is_doubtful, mark_of
 from ...voting.counting import METHODS
 from ...voting.counting.irv import SKIPPED
 from ...voting.counting.method import NO_NUMBER, Form
+from ...voting.counting.party_lists import markable
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.looks import look
 from ...voting.definitions.question import InvalidChoice, Question
@@ -55,7 +59,8 @@ def read_paper_file(
     """`written`: further names that voters wrote in. `weights`: those of the members whose ballots these are, by which
     a weight is read that could be read in two ways. Raises BallotFileError, OSError.
     """
-    names = [*question.options, *question.declared, *(written if question.write_ins else ())]
+    numbers = {question.candidates[number]: number for number in markable(question)}
+    names = [*numbers, *question.declared, *(written if question.write_ins else ())]
     words = [word for word in (BLANK, SPOILT) if look(word) not in map(look, [*names, *question.grades])]
     is_ranked = not traits_of(question.method).ticks
     hints, form = Hints((), [*names, *words], is_ranked=is_ranked), METHODS[question.method].form
@@ -72,7 +77,7 @@ def read_paper_file(
     if found.decimals:
         raise BallotFileError(0, "`count` is a number of ballots, so it is whole: give weights in a column `weight`")
     marks: dict[str, int | str] = {look(name): normal_form(name) for name in names}
-    marks |= {look(name): number for number, name in enumerate(question.options)}
+    marks |= {look(name): number for name, number in numbers.items()}
     if strange := [name for name in found.options if look(name) not in marks and look(name) not in words]:
         raise BallotFileError(0, f"{strange[0]!r} is none of the options {', '.join(names)}")
     answers = [
@@ -133,11 +138,15 @@ def _read_table(
     options = set(map(look, hints.options))
     places = [at for at, heading in enumerate(table.sheet.headings) if look(labels.in_grid(heading)[1]) in options]
     marked, without_answer = [], list[tuple[int, Marks | None, int]]()
+    repeats_marks = traits_of(question.method).repeats_marks
+    has_numbers = False
     for row in rows:
         cells = {look(row.cell(at)) for at in places if row.cell(at)} if table.is_grid and not row.is_hidden else set()
         if not (word := next((word for word in words if word in cells), "")):
             if not hints.is_ranked and (strange := [cell for cell in sorted(cells) if not _is_mark(cell)]):
-                raise BallotFileError(row.line, f"{strange[0]!r} is no mark: write x, or {SPOILT} or {BLANK}")
+                mark = "the number of votes" if repeats_marks else "x"
+                raise BallotFileError(row.line, f"{strange[0]!r} is no mark: write {mark}, or {SPOILT} or {BLANK}")
+            has_numbers |= any(cell not in ("0", "1") and labels.rank_in(cell) is not None for cell in cells)
             marked.append(row)
         elif len(cells) > 1:
             raise BallotFileError(row.line, f"a ballot that is {word} has no other marks")
@@ -147,7 +156,25 @@ def _read_table(
     if without_answer and not marked:
         return BallotFile("", [], 0), owners, without_answer
     rest, form = replace(table.sheet, rows=iter(marked)), METHODS[question.method].form
-    return read_table(rest, form, question.grades, replace(hints, columns=table.ballot)), owners, without_answer
+    hints = replace(hints, columns=table.ballot)
+    if repeats_marks and has_numbers:
+        return _read_votes(rest, places, hints), owners, without_answer
+    return read_table(rest, form, question.grades, hints), owners, without_answer
+
+
+def _read_votes(table: sheet.Sheet, places: Sequence[int], hints: Hints) -> BallotFile:
+    """Reads a grid with numbers of votes in these columns, as one mark for each vote. An x is one vote."""
+
+    def with_numbers(row: sheet.Row) -> sheet.Row:
+        cells = ["1" if at in places and cell.casefold() == "x" else cell for at, cell in enumerate(row.cells)]
+        return structs.replace(row, cells=cells)
+
+    ballots = read_table(replace(table, rows=map(with_numbers, table.rows)), Form.POINTS, (), hints)
+    ballots.given = [
+        (tuple(option for option, votes in enumerate(numbers) for _ in range(votes)), count, line)
+        for numbers, count, line in ballots.given
+    ]
+    return ballots
 
 
 def _is_mark(cell: str) -> bool:
@@ -190,10 +217,11 @@ def _answer(
             raise BallotFileError(line, f"a ballot that is {words[0]} has no other marks")
         return None if words == [SPOILT] else ()
     if form is not Form.LIST:
-        answer = tuple(numbers.get(look(option), NO_NUMBER) for option in question.options)
-        return _checked(question, answer if numbers else (), line)
+        values = tuple(numbers.get(look(option), NO_NUMBER) for option in question.options)
+        return _checked(question, values if numbers else (), line)
     kept = (mark for mark in given if mark != SKIPPED or traits_of(question.method).keeps_spoilt_ranks)
-    return _checked(question, tuple(mark if mark < 0 else marks[names[mark]] for mark in kept), line)
+    answer = tuple(mark if mark < 0 else marks[names[mark]] for mark in kept)
+    return _checked(question, tuple(sorted(answer)) if traits_of(question.method).repeats_marks else answer, line)
 
 
 def _checked(question: Question, answer: Marks, line: int) -> Marks:

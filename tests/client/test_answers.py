@@ -95,3 +95,55 @@ def test_a_voter_reads_the_rules_and_shuffled_options_that_keep_their_numbers() 
         "Quorum: at least 1/4 of the voters.",
         "In a tie, the computer draws lots.",
     ]
+
+
+LISTS = [{"name": "Harbour", "candidates": ["Bo", "Ada"]}, {"name": "Meadow", "candidates": ["Cy"]}]
+BY_LISTS = {"lists": LISTS, "formula": "dhondt", "exhausted": "vacant"}
+CUMULATIVE = Question("Board?", "cumulative", ["Ada", "Bo", "E=2"], 4, {"per_candidate": 3})
+CLOSED_LIST = Question("Council?", "closed_list", ["Ada", "Bo", "Cy"], 1, BY_LISTS | {"threshold": ">=1/20"})
+OPEN_LIST = Question("Council?", "open_list", ["Ada", "Bo", "Cy"], 3, BY_LISTS)
+ONE_ENTRY = Question("Council?", "open_list", ["Ada", "Bo", "Cy"], 1, BY_LISTS | {"list_votes": True})
+
+
+@pytest.mark.parametrize(
+    ("question", "text", "answer"),
+    [
+        (CUMULATIVE, "Bo, 1, bo", [0, 1, 1]),
+        (CUMULATIVE, "2=3, Ada", [0, 1, 1, 1]),
+        (CUMULATIVE, "E=2", [2]),
+        (CUMULATIVE, "E=2=2, Ada=0", [2, 2]),
+        (CLOSED_LIST, "meadow", [4]),
+        (CLOSED_LIST, "4", [3]),
+        (OPEN_LIST, "Cy, Ada, Cy", [0, 2, 2]),
+        (ONE_ENTRY, "Harbour", [3]),
+        (ONE_ENTRY, "Cy", [2]),
+    ],
+)
+def test_votes_are_given_in_any_order_and_lists_by_name(question: Question, text: str, answer: list[int]) -> None:
+    assert read_answer(question, text) == answer
+
+
+@pytest.mark.parametrize(
+    ("question", "text", "reason"),
+    [
+        (CUMULATIVE, "Ada=3, Bo=999999", "1000002 votes are too many: you have 4"),
+        (CUMULATIVE, "Ada=3, Ada", "Ada can get at most 3 votes"),
+        (CUMULATIVE, "Ada=0", "you give no vote"),
+        (CUMULATIVE, "Ada=-1", "-1 is not a possible number"),
+        (CLOSED_LIST, "Ada", "Ada cannot be marked: choose a list"),
+        (CLOSED_LIST, "Harbour, Meadow", "2 votes are too many: you have 1"),
+        (OPEN_LIST, "Harbour", "Harbour cannot be marked: vote for its people"),
+    ],
+)
+def test_votes_that_are_not_allowed_are_refused_with_the_cause(question: Question, text: str, reason: str) -> None:
+    with pytest.raises(AnswerError, match=reason):
+        read_answer(question, text)
+
+
+def test_lists_are_shown_with_their_people_and_repeated_marks_with_their_number() -> None:
+    lines = show_question(CLOSED_LIST)
+    assert lines[1:6] == ["   4 Harbour:", "       Bo", "       Ada", "   5 Meadow:", "       Cy"]
+    assert "     A list needs at least 1/20 of all votes." in lines
+    assert show_question(OPEN_LIST)[1:4] == ["     Harbour:", "   2   Bo", "   1   Ada"]
+    assert show_answer(CLOSED_LIST, [4]) == ["Meadow (5)"]
+    assert show_answer(OPEN_LIST, [0, 0, 2]) == ["Ada (1) \N{MULTIPLICATION SIGN}2", "Cy (3)"]

@@ -1,6 +1,7 @@
 """A question's rules and plain figures in English, for commands. Results are worded in `reports/statements/`."""
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from decimal import Decimal
 
 from ..definitions.question import Question
@@ -17,6 +18,7 @@ WHOLES = {
     "roll": "the votes on the roll",
     "members": "the votes of all members",
 }
+_FORMULA_NAMES = {"dhondt": "D'Hondt", "sainte_lague": "Sainte-Laguë", "largest_remainder": "largest remainder"}
 TIE_SENTENCES = {
     "lot": "In a tie, the computer draws lots.",
     "open": "In a tie, the seat stays open for another vote.",
@@ -29,20 +31,45 @@ def figure_of(number: float | Decimal | str) -> str:
     return f"{Decimal(str(number)).normalize():f}"
 
 
+def tallied_names(names: Iterable[str]) -> list[str]:
+    """Names each of a ballot's marks once, with the number of its votes if it has several.
+
+    >>> tallied_names(["Ada", "Ada", "Bo"]) == ["Ada \N{MULTIPLICATION SIGN}2", "Bo"]
+    True
+    """
+    return [f"{name} \N{MULTIPLICATION SIGN}{votes}" if votes > 1 else name for name, votes in Counter(names).items()]
+
+
 def conditions(question: Question) -> Iterator[str]:
     """What it takes to win or to be carried, as a ballot says it."""
     yield from (f"Needed: {phrase}." for phrase in _majorities(question))
     yield from _counted_by(question)
+    yield from _list_rules(question)
+    if question.number("per_candidate", question.max_choices) < question.max_choices:
+        yield f"Votes for the same person: at most {question.rules['per_candidate']}."
     if quorum := question.rules.get("quorum"):
         unit = "voters" if rule_of(question, "quorum_by") == "heads" else "votes"
         whole = f"the {unit}" + (" among all members" if question.rules.get("quorum_of") == "members" else "")
         least = f"{_share('quorum', quorum)} of {whole}" if isinstance(quorum, str) else amount(str(quorum), unit)
         yield f"Quorum: {least}."
-    if not traits_of(question.method).is_motion:
-        yield TIE_SENTENCES[rule_of(question, "ties")]
-    elif rule_of(question, "ties") == "decide":
+    traits = traits_of(question.method)
+    if rule_of(question, "ties") == "decide" and (traits.is_motion or traits.has_lists):
         yield "A tie is decided after the count, for example by a casting vote."
+    elif not traits.is_motion:
+        yield TIE_SENTENCES[rule_of(question, "ties")]
     yield from _further_rules(question)
+
+
+def _list_rules(question: Question) -> Iterator[str]:
+    rules = question.rules
+    if formula := _FORMULA_NAMES.get(str(rules.get("formula"))):
+        yield f"The lists get seats in proportion to their votes ({formula})."
+    if threshold := rules.get("threshold"):
+        yield f"A list needs {_share('threshold', str(threshold))} of all votes."
+    if exhausted := rules.get("exhausted"):
+        yield f"Seats that a list cannot fill {'stay empty' if exhausted == 'vacant' else 'go to the other lists'}."
+    if rules.get("larger_first"):
+        yield "If lists have an equal claim to a seat, the one with more votes gets it."
 
 
 def _further_rules(question: Question) -> Iterator[str]:

@@ -101,3 +101,43 @@ def test_numbered_ballots_are_read_and_advice_names_no_missing_option(tmp_path):
         with pytest.raises(BallotFileError, match="keep only count") as refused:
             read(tmp_path, STV, text)
         assert "--" not in str(refused.value)
+
+
+LISTS = [{"name": "Harbour", "candidates": ["Bo", "Ada"]}, {"name": "Meadow", "candidates": ["Cy"]}]
+BY_LISTS = {"lists": LISTS, "formula": "dhondt", "exhausted": "vacant"}
+CUMULATIVE = Question("?", "cumulative", NAMES, 4, {"per_candidate": 3})
+CLOSED_LIST = Question("?", "closed_list", NAMES, 1, BY_LISTS)
+OPEN_LIST = Question("?", "open_list", NAMES, 1, BY_LISTS | {"list_votes": True})
+
+
+@pytest.mark.parametrize(
+    ("question", "text", "expected"),
+    [
+        (CUMULATIVE, "count,Cy,Ada,Bo\n2,1,3,\n1,0,0,0\n1,2,,1\n", [((0, 0, 0, 2), 2), ((), 1), ((1, 2, 2), 1)]),
+        (CUMULATIVE, "count,Cy,Ada,spoilt\n2,X,2,\n1,,,x\n", [((0, 0, 2), 2), (None, 1)]),
+        (CUMULATIVE, "count,Cy,Ada,Bo\n2,x,x,\n", [((0, 2), 2)]),
+        (CUMULATIVE, "count,first,second,third\n2,Cy,Ada,Cy\n1,Bo,,\n", [((0, 2, 2), 2), ((1,), 1)]),
+        (CUMULATIVE, "count,answer\n2,Cy;Ada;Cy\n1,blank\n", [((0, 2, 2), 2), ((), 1)]),
+        (CUMULATIVE, '3 1\n2 1 3 1 0\n0\n"Cy"\n"Bo"\n"Ada"\n"Title"\n', [((0, 2, 2), 2)]),
+        (CLOSED_LIST, "count,answer\n3,Meadow\n1,harbour\n1,spoilt\n", [((4,), 3), ((3,), 1), (None, 1)]),
+        (CLOSED_LIST, "count,Meadow,Harbour\n3,x,\n", [((4,), 3)]),
+        (OPEN_LIST, "count,answer\n3,Meadow\n1,Bo\n", [((4,), 3), ((1,), 1)]),
+    ],
+)
+def test_lists_and_repeated_marks_are_read(tmp_path, question, text, expected):
+    assert [(line.answer, line.ballots) for line in read(tmp_path, question, text)] == expected
+
+
+@pytest.mark.parametrize(
+    ("question", "text", "reason"),
+    [
+        (CUMULATIVE, "count,Ada,Bo\n1,4,\n", "line 2: a candidate has more votes than allowed"),
+        (CUMULATIVE, "count,Ada,Bo\n1,3,2\n", "line 2: more votes are given than allowed"),
+        (CUMULATIVE, "count,Ada,Bo\n1,xx,\n", "line 2: 'xx' is no mark: write the number of votes"),
+        (CUMULATIVE, "count,Ada,Bo\n1,2,1st\n", "line 2: '1st' is not a number"),
+        (CLOSED_LIST, "count,answer\n1,Ada\n", "line 2: 'Ada' is none of the options Harbour, Meadow"),
+    ],
+)
+def test_votes_that_the_ballot_does_not_allow_are_refused(tmp_path, question, text, reason):
+    with pytest.raises(BallotFileError, match=reason):
+        read(tmp_path, question, text)
