@@ -1,7 +1,7 @@
 """What `ballot organiser results` prints: the outcome as text for people, or as a table for spreadsheets."""
 
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import Any, Literal
 
 import msgspec
 from msgspec.structs import replace
@@ -13,14 +13,18 @@ from ..reports.record import PollFacts, ResultRecord, has_shares
 from ..reports.statements import statements_of, subjects_of
 from ..reports.statements.count import count_title, counts_shares
 from ..reports.statements.doubts import unconfirmed_statement
+from ..reports.statements.lists import all_votes, by_votes, list_percent
 from ..reports.statements.model import ResultStatement, headline, only, with_inline_headings, without
-from ..reports.statements.names import shortened
+from ..reports.statements.names import shortened, totals_are_shares
 from ..reports.statements.rounds import turnout_statement
 from ..reports.wording import lines_of
+from ..voting.counting.list_rules import lists_of
 from ..voting.counting.outcome import QuestionOutcome, left_blank, outcomes_of, with_point
+from ..voting.counting.traits import traits_of
 from ..voting.counting.words import amount
 from ..voting.definitions.question import Question
 from ..voting.harmless import csv_file
+from ..voting.seating.decision_types import ListSeats
 
 Results = Mapping[str, Any]
 """What GET /api/elections/ID/results answers, once there is a tally."""
@@ -66,7 +70,11 @@ def question_lines(record: ResultRecord, number: int) -> Iterator[str]:
     for count in record.deciding_counts(number):
         own = [statement for statement in details if statement.round == count.round]
         yield from _lines(without(own, "total", "trust"))
-        yield from standing(count.question, count.outcome, has_shares=counts_shares(record, count.question))
+        has_shares = totals_are_shares(count.question, counts_shares(record, count.question))
+        if count.outcome.lists:
+            yield from _list_lines(count, "shares" if has_shares else "votes")
+        else:
+            yield from standing(count.question, count.outcome, has_shares=has_shares)
         yield from _lines(only(own, "total", "trust"))
 
 
@@ -115,6 +123,18 @@ def standing(question: Question, outcome: QuestionOutcome, *, has_shares: bool) 
         yield f"{names[line.option]}: {has}{share} {_grade(question, outcome.round)}".strip()
 
 
+def _list_lines(count: DecidingCount, unit: Literal["votes", "shares"]) -> Iterator[str]:
+    """Gives the votes of each list, and below it those of its people."""
+    question = count.question
+    for entry in by_votes(count):
+        name = question.candidates[entry.option]
+        yield f"{name}: {amount(entry.votes, unit)} ({list_percent(count, entry)} % of {all_votes(count)})"
+        members = lists_of(question)[entry.option - len(question.options)].candidates
+        for line in count.outcome.deciding.standing:
+            if question.candidates[line.option] in members:
+                yield f"  {question.candidates[line.option]}: {amount(line.votes, unit)}"
+
+
 def _grade(question: Question, round_: int) -> str:
     """With grades, each round counts the votes that give one grade or a better one."""
     return f"{question.grades[round_ - 1]} or better" if question.grades else ""
@@ -122,10 +142,19 @@ def _grade(question: Question, round_: int) -> str:
 
 def _rows(record: ResultRecord, number: int) -> Iterator[dict[str, object]]:
     count, seats = record.signed_count(number), [] if record.annulled else record.decision_of(number).seats
-    count_stands = {seat.name for seat in seats} == set(count.winners)
+    count_stands = {seat.name for seat in seats} == set(count.winners) and not count.outcome.lists
     for seat in () if count_stands else seats:
         yield {"option": seat.name, "elected": "yes", "note": seat.term}
+    yield from _list_rows(count, [] if record.annulled else record.decision_of(number).lists or [])
     yield from _count_rows(count, count_stands=count_stands)
+
+
+def _list_rows(count: DecidingCount, lists: list[ListSeats]) -> Iterator[dict[str, object]]:
+    seats = {entry.name: f", Seats: {entry.seats}" for entry in lists}
+    for entry in by_votes(count):
+        name = count.question.candidates[entry.option]
+        share = {"percent": entry.percent, "of": None if entry.percent is None else all_votes(count)}
+        yield {"option": name, "votes": entry.votes, **share, "note": f"List{seats.get(name, '')}"}
 
 
 def _further_rows(record: ResultRecord, number: int) -> Iterator[dict[str, object]]:
@@ -142,7 +171,11 @@ def _count_rows(count: DecidingCount, *, count_stands: bool) -> Iterator[dict[st
     names = question.candidates
     decimals = outcome.decimals
     for stage, entry in zip(outcome.rounds, result["rounds"], strict=True):
-        for line in stage.standing:
+        # The votes of closed lists have their own rows already.
+        for line in () if traits_of(question.method).marking == "list" else stage.standing:
+            remark = (
+                "For the list itself" if names[line.option] in question.list_names else _grade(question, stage.round)
+            )
             yield {
                 "round": stage.round,
                 "option": names[line.option],
@@ -150,7 +183,7 @@ def _count_rows(count: DecidingCount, *, count_stands: bool) -> Iterator[dict[st
                 "elected": "yes" if line.fate == "elected" and count_stands else "",
                 "percent": line.percent,
                 "of": None if line.percent is None else stage.whole,
-                "note": "leaves" if line.fate == "out" else _grade(question, stage.round),
+                "note": "leaves" if line.fate == "out" else remark,
             }
         for reason, votes in entry["inactive"].items():
             if float(votes):

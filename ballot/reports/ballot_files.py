@@ -30,8 +30,9 @@ def lot_can_matter(question: Question, result: Result) -> bool:
 
 
 def fits_blt(question: Question) -> bool:
-    """BLT has preferences, and neither points nor grades."""
-    return METHODS[question.method].form in (Form.LIST, Form.RANKS)
+    """BLT has preferences, and no points, grades, heaped votes or lists."""
+    traits = traits_of(question.method)
+    return METHODS[question.method].form in (Form.LIST, Form.RANKS) and not (traits.repeats_marks or traits.has_lists)
 
 
 def as_blt(
@@ -87,6 +88,9 @@ def as_csv(
 
 def _struck(question: Question, ballots: Ballots, withdrawn: Set[int]) -> Ballots:
     """Without the marks for those who withdrew, whom other programs would elect. One stays where a rule counts it."""
+    traits = traits_of(question.method)
+    if traits.has_lists:  # These marks still count for the list.
+        return ballots
     counts_blanks = bool(conditions_of(question)) or "abstention_ceiling" in question.rules
     struck = Counter[Marks]()
     for answer, votes in resolve(question, ballots.items())[0].items():
@@ -94,7 +98,7 @@ def _struck(question: Question, ballots: Ballots, withdrawn: Set[int]) -> Ballot
             struck[tuple(NO_NUMBER if at in withdrawn else mark for at, mark in enumerate(answer))] += votes
             continue
         rest = tuple(mark for mark in answer if mark not in withdrawn)
-        is_irregular = SKIPPED in answer or len(set(answer)) < len(answer)
+        is_irregular = SKIPPED in answer or (len(set(answer)) < len(answer) and not traits.repeats_marks)
         struck[answer if is_irregular or (counts_blanks and not rest) else rest] += votes
     return struck
 

@@ -28,6 +28,7 @@ MESSAGES = {
     "min_yes": "rule.min_yes",
     "terms": "rule.terms",
     "seat_names": "rule.seat_names",
+    "per_candidate": "rule.per_candidate",
     "points": "rule.points",
     "quota_required": "rule.quota",
     "default_option": "rule.default",
@@ -36,6 +37,8 @@ MESSAGES = {
     "unranked": "rule.{}",
     "grades": "rounds.rule.answers",
 }
+BY_MARKING = {"some": "rounds.rule.approval", "votes": "rounds.rule.cumulative"}
+"""The messages for the methods whose own message needs the number of choices."""
 
 
 def rules_in_words(words: Catalogue, written: Sequence[str], in_meeting: bool) -> str:
@@ -85,7 +88,7 @@ def _phrases(words: Catalogue, rule: str, rules: Mapping[str, Any], in_meeting: 
             key = MESSAGES.get(rule, f"rounds.rule.{rule}").format(value)
             text = ", ".join(map(str, value)) if isinstance(value, list) else value
             values = dict.fromkeys(("number", "name", "terms", "points"), text)
-            key = "rounds.rule.approval" if rule == "method" and traits_of(value).marking == "some" else key
+            key = BY_MARKING.get(traits_of(value).marking or "", key) if rule == "method" else key
             yield words(key, **values) if key in words else f"{rule}: {text}"
 
 

@@ -10,6 +10,7 @@ from itertools import groupby
 from msgspec.structs import replace
 
 from ..voting.counting.conditions import blank_means_abstain, conditions_of, main_scope
+from ..voting.counting.cumulative import per_candidate
 from ..voting.counting.method import seats_of
 from ..voting.counting.outcome import QuestionOutcome
 from ..voting.counting.result_types import Figure, Result
@@ -18,9 +19,12 @@ from ..voting.counting.traits import Traits, traits_of
 from ..voting.definitions.question import Question
 from ..voting.further_rounds.lone_candidate import is_yes_no
 from ..voting.harmless import plain
+from ..voting.seating.decision_types import ListSeats
+from .basis import DecidingCount
 from .catalogue import Catalogue
 from .document import Cell, RowMark, TableBlock, TableColumn
-from .statements.names import for_subject, for_unit
+from .list_tables import list_tables
+from .statements.names import for_subject, for_unit, totals_are_shares
 from .wording import option_names
 
 COLUMNS_PER_TABLE = 5
@@ -34,6 +38,7 @@ class CountReport:
     """`is_weighted`: not every ballot is one vote. `invalid`: the online ballots that were not counted.
 
     `holders` and `leavers` say by name what came of those who have a seat, and of the count's winners who have none.
+    `lists` are those of the decision.
     """
 
     words: Catalogue
@@ -45,6 +50,7 @@ class CountReport:
     is_recount: bool = False
     holders: Mapping[str, str] = field(default_factory=dict)
     leavers: Mapping[str, str] = field(default_factory=dict)
+    lists: Sequence[ListSeats] = ()
 
     @cached_property
     def _names(self) -> list[str]:
@@ -56,7 +62,7 @@ class CountReport:
 
     @property
     def _unit(self) -> str:
-        return "charts.shares" if self.is_weighted else "charts.votes"
+        return "charts.shares" if totals_are_shares(self.question, self.is_weighted) else "charts.votes"
 
     def method(self) -> str:
         """The method by its name, with seats and quota. Nothing for a vote of Yes and No."""
@@ -64,6 +70,8 @@ class CountReport:
         if self._traits.is_motion or is_yes_no(question):
             return ""
         method = self._seats_and_method()
+        if self._traits.repeats_marks:
+            return " ".join([method, *self._votes_on_each_ballot()])
         if self._traits.marking == "some" and question.max_choices < len(question.options):
             return f"{method} {words('minutes.ticks', count=question.max_choices)}"
         quotas = [quota for entry in self.result["rounds"] if (quota := self._votes(entry["threshold"]))]
@@ -74,12 +82,20 @@ class CountReport:
         key = "minutes.quota" if first == last else "minutes.quota.falling"
         return f"{method} {words(key, first=first, last=last)}"
 
+    def _votes_on_each_ballot(self) -> Iterator[str]:
+        question = self.question
+        yield self.words("minutes.votes_each", count=question.max_choices)
+        if per_candidate(question) < question.max_choices:
+            yield self.words("minutes.votes_each.cap", count=per_candidate(question))
+        if self.is_weighted:
+            yield self.words("minutes.votes_each.weighted")
+
     def _seats_and_method(self) -> str:
         """With no more ticks than seats, a ballot is not one of approval."""
         words, question = self.words, self.question
         seats = seats_of(question)
         name = question.method
-        if self._traits.ticks and question.max_choices <= seats:
+        if self._traits.marking in ("one", "some") and question.max_choices <= seats:
             if not conditions_of(question):
                 return words(for_subject("minutes.method.most", question), count=seats)
             name = "majority"
@@ -136,7 +152,10 @@ class CountReport:
 
     def tables(self) -> Iterator[TableBlock]:
         words, result = self.words, self.result
-        if self._traits.marking == "one":
+        if self._traits.has_lists:
+            count = DecidingCount(1, self.question, result, self.outcome)
+            yield from list_tables(words, count, self.lists, words(self._unit), self.holders, self.leavers)
+        elif self._traits.marking == "one":
             yield self._marked(self._single_marks())
         elif self._traits.transfers:
             yield from map(self._marked, self._transfers())

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from ..voting.definitions.question import Question
 from ..voting.seating.decision import Decision
-from ..voting.seating.decision_types import DEPARTURES, FurtherCount
+from ..voting.seating.decision_types import DEPARTURES, FurtherCount, ListSeats
 
 MOST_RESERVES = 10
 
@@ -27,6 +27,11 @@ def reserves_wanted(question: Question) -> int:
 def listed_reserves(question: Question, decision: Decision) -> list[str]:
     """Nobody is next in line while a seat is open."""
     return [] if decision.open_seats else decision.reserves[: reserves_wanted(question)]
+
+
+def apportioned_lists(decision: Decision) -> list[ListSeats]:
+    """Returns the lists with their seats, or none if there was no quorum."""
+    return [] if decision.verdict == "no_quorum" else decision.lists or []
 
 
 def last_recounts(decision: Decision) -> dict[int, FurtherCount]:

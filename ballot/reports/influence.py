@@ -10,10 +10,8 @@ from decimal import Decimal
 from itertools import permutations
 from typing import Literal, Self
 
-from ..voting.counting.borda import points_of
 from ..voting.counting.conditions import conditions_of, none_of
 from ..voting.counting.result_types import Result
-from ..voting.counting.score import max_score
 from ..voting.counting.seat_rules import (
     SEAT_LABELS,
     candidates_of,
@@ -21,7 +19,7 @@ from ..voting.counting.seat_rules import (
     limits_of,
     terms_of,
 )
-from ..voting.counting.stability import could_change
+from ..voting.counting.stability import could_change, most_for_one
 from ..voting.counting.traits import traits_of
 from ..voting.definitions.one_office import OneOffice, person_of
 from ..voting.definitions.question import Question
@@ -73,7 +71,8 @@ def paper_influence(
     if quorum and quorum["reached"] - (ballots if quorum["by"] == "heads" else votes) < quorum["needed"]:
         return "possible"
     found = Doubt.of(question, result, decision, votes, papers).influence(is_stable=is_stable)
-    return "possible" if found == "unknown" and 2 * votes > result["ballots"] else found
+    is_majority = 2 * votes > result["ballots"] and not traits_of(question.method).has_lists
+    return "possible" if found == "unknown" and is_majority else found
 
 
 def _totals(result: Result, stage: int = 0) -> dict[int, Decimal]:
@@ -128,6 +127,8 @@ class Doubt:
         question, decision = self.question, self.decision
         if decision.verdict == "no_quorum" and len(decision.rounds) < 2:
             return "none"
+        if traits_of(question.method).has_lists:
+            return "unknown" if self.extra else "none"
         has_order_rules = bool({"limits", *SEAT_LABELS} & question.rules.keys() or reserves_wanted(question))
         uses_order = not traits_of(question.method).is_motion and (
             has_order_rules or decision.passed_over or decision.recounts
@@ -197,9 +198,7 @@ class Doubt:
 
     def _most_gain(self) -> int:
         """What the extra votes can add to one total."""
-        if traits_of(self.question.method).points_by_rank:
-            return self.extra * points_of(self.question)[0]
-        return self.extra * (max_score(self.question) if traits_of(self.question.method).sums_scores else 1)
+        return self.extra * most_for_one(self.question)
 
     def _can_reach_quota(self) -> bool:
         """Whether somebody without a seat could have a quota in first preferences."""

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from ..voting import tables as t
 from ..voting.counting.at_opening import OtherVerdict
+from ..voting.counting.list_rules import lists_of
 from ..voting.counting.outcome import QuestionOutcome, outcomes_of
 from ..voting.counting.result_types import CountDocument
 from ..voting.counting.seat_rules import candidates_of
@@ -22,7 +23,7 @@ from ..voting.definitions.question import Question
 from ..voting.definitions.unopposed import vacancies_in
 from ..voting.further_rounds.standing import RoundSummary
 from ..voting.rulings import ruling_of
-from ..voting.seating.decision_types import Decision, RoundLink, RulingKind, Seat
+from ..voting.seating.decision_types import Decision, ListSeats, RoundLink, RulingKind, Seat
 from ..voting.seating.unopposed import UnopposedResult
 from .basis import Basis, DecidingCount
 
@@ -143,7 +144,12 @@ class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
             return self.decision[number]
         outcome = self.signed_count(number).outcome
         seats = [Seat(self.questions[number].candidates[winner]) for winner in outcome.winners]
-        return Decision(verdict=outcome.verdict, seats=seats, open_seats=outcome.open_seats, by_lot=outcome.by_lot)
+        decision = Decision(verdict=outcome.verdict, seats=seats, open_seats=outcome.open_seats, by_lot=outcome.by_lot)
+        lists = [
+            ListSeats(entry.name, counted.seats, [seat.name for seat in seats if seat.name in entry.candidates], [])
+            for entry, counted in zip(lists_of(self.questions[number]), outcome.lists or (), strict=True)
+        ]
+        return replace(decision, lists=lists) if lists else decision
 
 
 def ruling_view(row: t.Ruling, encode_id: Callable[[bytes], str]) -> RulingView:

@@ -40,7 +40,7 @@ async def ballot_file(services: Services, user: bytes, election: bytes, number: 
             return await _count_file(connection, user, row, number)
         question = definition.questions[number]
         if form == "blt" and not fits_blt(question):
-            raise Refused("BadParameter", "BLT cannot hold points or grades: ask for csv")
+            raise Refused("BadParameter", "BLT cannot hold points or grades, heaped votes or lists: ask for csv")
         ballots = (await answers_of(connection, row))[number]
         withdrawn = (await corrections.withdrawn(connection, election)).get(number, frozenset())
     decimals = 0 if is_by_heads(question) else definition.decimals or 0

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from ...reports.basis import DecidingCount, as_recounted
 from ...reports.catalogue import Catalogue
 from ...reports.count import CountReport
-from ...reports.decisions import departed, fills_vacancy
+from ...reports.decisions import apportioned_lists, departed, fills_vacancy
 from ...reports.document import Block, HeadingBlock, paragraph
 from ...reports.statements.count import count_statements, counts_shares
 from ...reports.statements.minutes import before_departure
@@ -60,11 +60,11 @@ def seating_report(words: Catalogue, vote: VoteRecord, number: int, count: Decid
     leavers = {
         candidate.name: words(f"minutes.mark.{candidate.reason if candidate.reason in DEPARTURES else 'passed_over'}")
         for candidate in decision.passed_over
-        if candidate.name in count.winners
+        if candidate.name in count.winners or decision.lists
     }
     favoured = _favoured_by_rulings(vote, number)
     holders = {seat.name: words(_mark_of(seat, count, favoured, decision.by_lot)) for seat in seats}
-    return dataclasses.replace(report, holders=holders, leavers=leavers)
+    return dataclasses.replace(report, holders=holders, leavers=leavers, lists=apportioned_lists(decision))
 
 
 def _favoured_by_rulings(vote: VoteRecord, number: int) -> set[str]:

@@ -14,6 +14,7 @@ from ...reports.statements import statements_of
 from ...reports.statements.count import count_statements, paper_statements
 from ...reports.statements.decision import ruling_statement
 from ...reports.statements.doubts import unconfirmed_statement
+from ...reports.statements.lists import between_lists
 from ...reports.statements.minutes import interim_statement, is_explanation, table_statements
 from ...reports.statements.model import ResultStatement, only
 from ...reports.statements.rounds import as_withdrawal
@@ -249,9 +250,10 @@ class VoteWriter:
         for ruling in vote.results.rulings:
             if ruling.question != number or self._round_before(vote, ruling) != vote.id:
                 continue
-            text = worded(
-                words, as_withdrawal(vote.results, number, ruling_statement(replace(ruling, taken_back=None)))
-            )
+            made = replace(ruling, taken_back=None)
+            if number < len(vote.results.questions):
+                made = between_lists(vote.results.questions[number], made)
+            text = worded(words, as_withdrawal(vote.results, number, ruling_statement(made)))
             yield TextBlock(words("minutes.ruling", time=self.clock(ruling.at), text=text))
             if back := ruling.taken_back:
                 yield TextBlock(words("minutes.ruling.taken_back", time=self.clock(back.at), reason=back.reason))

@@ -15,6 +15,7 @@ from ...reports.statements.decision import ruling_statement, verdict_statement
 from ...reports.statements.model import without
 from ...reports.statements.rounds import as_withdrawal
 from ...reports.wording import worded
+from ...voting.counting.traits import traits_of
 from ...voting.definitions.moment import to_time
 from ..corrections import correction_words, period, written
 from ..terminal import say
@@ -134,7 +135,8 @@ def _result_lines(election: ElectionReport) -> Iterator[str]:
             yield f"  {subject}: {worded(words, *statements)} This rests on the committee's word."
             continue
         outcome = election.outcomes[number]
-        yield f"  {subject} {outcome.headline} ({outcome.method}, rounds: {outcome.rounds}, margin: {outcome.margin})"
+        margin = "" if traits_of(outcome.method).has_lists else f", margin: {outcome.margin}"
+        yield f"  {subject} {outcome.headline} ({outcome.method}, rounds: {outcome.rounds}{margin})"
         for statement in without(statements, "verdict", "lead", "history", "method", "paper", "total"):
             label = "CORRECTED: " if statement.topic == "change" else "NOTICE: "
             yield f"    {label if statement.role == 'warning' else ''}{worded(words, statement)}"
@@ -176,7 +178,7 @@ def _code_lines(election: ElectionReport) -> list[str]:
     if not election.fingerprint:
         return lines
     since = "since the meeting began" if any(one.on_list for one in election.corrections) else "after the opening"
-    margins = [outcome.margin for outcome in election.outcomes]
+    margins = [outcome.margin for outcome in election.outcomes if not traits_of(outcome.method).has_lists]
     beside = f"; the smallest margin is {min(margins)}" if margins else ""
     trust = "as pinned" if election.confirmed else "NOBODY CONFIRMED that it is the organiser's (see --organiser-key)"
     return [

@@ -1,5 +1,6 @@
 """`ballot replay count`: counts a file of ballots outside any election, to compare with other software."""
 
+import dataclasses
 import json
 from collections import Counter
 from collections.abc import Sequence, Set
@@ -41,6 +42,9 @@ NO_OPINION_IS_LAST = (
 )
 USE_JSON = "count the election's JSON download, which has them"
 EACH_VOTE_A_VOTER = f"Each vote was read as one voter. If the voters have weights, {USE_JSON}."
+LISTS_NEED_JSON = (
+    "a table or a BLT file does not say who stands on which list: count the election's JSON download, without --method"
+)
 SEATED_OTHERWISE = "This election was decided by earlier rules for the seats, which gave another decision."
 ANSWERS = ("yes", "no", "abstain")
 
@@ -102,6 +106,7 @@ def count_command(
       ballot replay count ballots-1.json
       ballot replay count ward.blt --method stv --seats 3
       ballot replay count mayor.csv --method irv --rule max_skipped_ranks=1 --rule drop_in_round_1=UWI
+      ballot replay count board.csv --method cumulative --seats 3 --max-choices 3
       ballot replay count motion.csv --method motion --rule 'needs=>=2/3' --rule quorum=1/4 --roll 60
       ballot replay count chair.csv --method plurality --rule 'needs=>1/2' --rule ties=open --rule none_of_these=Nobody
       ballot replay count board.csv --method schulze --seats 5 --rules statutes.json --without Ada
@@ -117,9 +122,10 @@ def count_command(
         return
     if method is None:
         raise click.UsageError(f"Missing option '--method'. Choose from: {', '.join(METHODS)}")
+    if traits_of(method).has_lists:
+        raise click.UsageError(LISTS_NEED_JSON)
     options = options or (ANSWERS if traits_of(method).is_motion else ())
-    is_ranked = not traits_of(method).ticks
-    hints = Hints(columns, options, sheet, is_ranked, highest_is_best, bool(rules or rules_file or seed))
+    hints = _hints(method, Hints(columns, options, sheet, is_highest_best=highest_is_best), rules or rules_file or seed)
     try:
         contest = read_ballot_file(file, METHODS[method].form, grades, encoding, hints)
         if traits_of(method).is_motion:
@@ -139,11 +145,20 @@ def count_command(
     _report([counted], decide_election([counted], rulings)[0], contest.notes, as_json=as_json)
 
 
+def _hints(method: str, given: Hints, rules_or_lot: object) -> Hints:
+    """Adds what follows from the method to what the person said about the file."""
+    traits = traits_of(method)
+    return dataclasses.replace(
+        given, is_ranked=not traits.ticks, repeats_marks=traits.repeats_marks, keeps_withdrawn=bool(rules_or_lot)
+    )
+
+
 def _count_download(path: Path, encoding: str, declining: Sequence[str], *, as_json: bool) -> None:
     try:
         file, contests, steps, rounds = recount(decode(path.read_bytes(), encoding))
         names = list(dict.fromkeys(name for counted in rounds for name in counted.question.candidates))
-        everybody = Question("?", "plurality", names, 1)
+        people = [name for name in names if name not in rounds[0].question.list_names]
+        everybody = Question("?", "plurality", people, 1)
         steps += [Ruling(file.contest, "declined", [find_candidate([everybody], name).name]) for name in declining]
     except (CountFileError, SheetError, UnknownCandidate, OSError) as error:
         raise click.ClickException(str(error)) from error
@@ -164,7 +179,7 @@ def _report(rounds: Sequence[Contest], decision: Decision, notes: Sequence[str],
         return
     for note in notes:
         say(note)
-    is_plain = not (decision.differs or decision.passed_over or question.rules.keys() & SEAT_RULES)
+    is_plain = not (decision.lists or decision.differs or decision.passed_over or question.rules.keys() & SEAT_RULES)
     for contest in rounds:
         _print(contest.question, contest.result, decision if contest is rounds[-1] and not is_plain else None)
 
@@ -195,7 +210,7 @@ def _check_declared(found: list[str], options: tuple[str, ...]) -> None:
 def _with_write_ins(question: Question) -> Question:
     """A download's last option may be all other written names together, which nobody can elect."""
     traits = traits_of(question.method)
-    takes_write_ins = (traits.ticks and traits.sums) or traits.transfers
+    takes_write_ins = (traits.ticks and traits.sums and not traits.repeats_marks) or traits.transfers
     if question.options[1:][-1:] != [OTHER] or not takes_write_ins:
         return question
     return msgspec.structs.replace(question, options=question.options[:-1], write_ins=1)
@@ -256,7 +271,8 @@ def _check(question: Question, seats: int) -> None:
         raise DefinitionError(
             f"{left} candidates are left for {seats} seats: give --seats {left}, the others stay empty"
         )
-    fitting = min(question.max_choices, len(question.options))
+    repeats_marks = traits_of(question.method).repeats_marks
+    fitting = question.max_choices if repeats_marks else min(question.max_choices, len(question.options))
     check_questions([msgspec.structs.replace(question, max_choices=fitting)])
     check_each_matters(question)
     check_looks([question])
@@ -315,6 +331,8 @@ def _taken(
 ) -> tuple[int, ...]:
     """The answer for this method. If it has no rule for skipped ranks, later preferences move up."""
     method = METHODS[question.method]
+    if traits_of(question.method).repeats_marks:
+        answer = tuple(sorted(mark for mark in answer if mark != SKIPPED))
     try:
         method.check_answer(question, answer)
     except InvalidChoice as error:

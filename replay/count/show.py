@@ -8,7 +8,11 @@ from rich.console import Console
 from rich.table import Table
 from rich.text import Text
 
+from ...reports.basis import DecidingCount
 from ...reports.catalogue import catalogue
+from ...reports.decisions import apportioned_lists
+from ...reports.document import text_of
+from ...reports.list_tables import list_tables
 from ...reports.record import record_of_count
 from ...reports.statements import statements_of
 from ...reports.statements.model import headline, only, without
@@ -26,7 +30,8 @@ FATES = {"elected": (" ✓", "green"), "out": (" out", "dim"), "": ("", "")}
 def print_count(console: Console, question: Question, result: Result, decision: Decision | None = None) -> None:
     """Prints a table with a row for each candidate and a column for each round, then the outcome or the decision."""
     names, outcome = [_text(name) for name in question.candidates], outcome_of(question, result)
-    console.print(_rounds(names, result, outcome))
+    if not outcome.lists:
+        console.print(_rounds(names, result, outcome))
     if "pairwise" in result:
         console.print(_comparisons(names, result))
     if "grades" in result:
@@ -34,6 +39,9 @@ def print_count(console: Console, question: Question, result: Result, decision: 
     written = [f"written in: {one['name']} {one['votes']}" for one in result.get("write_ins", {}).get("listed", ())]
     record = record_of_count([question], cast(CountDocument, {"questions": [result]}))
     statements = statements_of(replace(record, decision=[decision] if decision else None), 0)
+    if outcome.lists:
+        decision = decision or record.decision_of(0)
+        _print_lists(console, record.signed_count(0), decision)
     details = without(statements, "verdict", "lead", "votes", "heading")
     details.sort(key=lambda statement: not statement.round)  # The count stands above, and the decision comes last.
     if decision:
@@ -42,6 +50,21 @@ def print_count(console: Console, question: Question, result: Result, decision: 
         lines = [*lines_of(catalogue("en"), [*details, headline(statements)]), _last_line(question, outcome)]
     for line in (*written, *lines):
         console.print(_text(line), soft_wrap=True)
+
+
+def _print_lists(console: Console, count: DecidingCount, decision: Decision) -> None:
+    words = catalogue("en")
+    holders = {seat.name: "elected" for seat in decision.seats}
+    for block in list_tables(words, count, apportioned_lists(decision), words("charts.votes"), holders, {}):
+        table = Table()
+        for column in block.columns:
+            table.add_column(column.label, justify="right" if column.numeric else "left")
+        marks = {mark.row: f" ({mark.text})" for mark in block.marks}
+        for row, (name, *figures) in enumerate(block.rows):
+            table.add_row(_text(text_of(name) + marks.get(row, "")), *map(text_of, figures))
+        if block.caption:
+            console.print(_text(block.caption))
+        console.print(table)
 
 
 def _text(text: str, style: str = "") -> Text:

@@ -16,7 +16,7 @@ from ...lists.sheet import Row, Sheet
 from ...lists.weights import is_doubtful, mark_of, weight_in
 from ...reports.ballot_files import WITHDRAWN
 from ...voting.counting.irv import OVERVOTED, SKIPPED
-from ...voting.counting.method import NO_NUMBER, Form
+from ...voting.counting.method import MOST_POINTS, NO_NUMBER, Form
 from ...voting.definitions.looks import look, trimmed
 from ...voting.definitions.question import OTHER
 from ...voting.harmless import from_cell
@@ -29,6 +29,7 @@ from .ranking import CellSplitter, column_order
 DECLARE = "name every candidate with --option"
 LOWEST_IS_BEST = "The numbers were read as ranks: 1 is the best. If the highest is the best, add --highest-is-best."
 HIGHEST_IS_BEST = "The highest number was read as the best."
+NUMBERS_ARE_VOTES = "Each number was read as so many votes for that candidate."
 _PERHAPS_BETWEEN_NAMES = re.compile("[,;>=|/]")
 
 
@@ -37,7 +38,7 @@ class Hints:
     """What the person says about a table: the `columns` of the ballot, by their headings or their question; all
     `options`; the `sheet` of a workbook. `is_ranked`: the method needs an order, so marks are not enough.
     `is_highest_best`: in a grid of ranks, a higher number is better. `keeps_withdrawn`: those who withdrew keep their
-    numbers in a BLT file, as rules and lots need.
+    numbers in a BLT file, as rules and lots need. `repeats_marks`: a number in a grid is so many votes.
     """
 
     columns: Sequence[str] = ()
@@ -46,6 +47,7 @@ class Hints:
     is_ranked: bool = True
     is_highest_best: bool = False
     keeps_withdrawn: bool = False
+    repeats_marks: bool = False
 
     def is_header(self, cells: list[str]) -> bool:
         if self.columns:
@@ -70,7 +72,9 @@ def read_table(table: Sheet, form: Form, grades: Sequence[str], hints: Hints) ->
     if form in (Form.POINTS, Form.GRADES):
         contest = _read_numbers(headings, papers, form, grades, hints)
     elif _is_grid(headings, papers, hints) or (form is Form.RANKS and _is_blank_grid(headings, papers)):
-        contest = _read_grid(headings, papers, form, hints)
+        contest = (
+            _read_votes(headings, papers, hints) if hints.repeats_marks else _read_grid(headings, papers, form, hints)
+        )
     else:
         contest = _read_names(headings, papers, form, hints)
     contest.decimals = decimals
@@ -261,6 +265,25 @@ def _read_grid(headings: list[str], papers: list[_Paper], form: Form, hints: Hin
     contest.has_no_opinion = any(labels.NO_OPINION in cells for _, cells in _filled(headings, papers))
     if form is Form.LIST and (equal := [line for answer, _, line in contest.given if OVERVOTED in answer]):
         contest.notes.append(f"Lines that give one rank to several candidates: {len(equal)}, first line {equal[0]}.")
+    return contest
+
+
+def _read_votes(headings: list[str], papers: list[_Paper], hints: Hints) -> BallotFile:
+    """Reads a grid that says how many votes each candidate gets. A mark is one vote."""
+
+    def votes(line: int, heading: str, cell: str) -> int:
+        if cell.casefold() in labels.MARKS | labels.NO_MARKS:
+            return int(cell.casefold() in labels.MARKS)
+        return whole_number(line, cell, range(MOST_POINTS + 1), f"a number of votes for {heading!r}")
+
+    _check_crosses(set[str]().union(*_entries(headings, papers)))
+    contest = _candidates(headings, hints)
+    contest.is_ordered = False
+    contest.notes.append(NUMBERS_ARE_VOTES)
+    for paper in papers:
+        given = (votes(paper.line, *cell) for cell in zip(headings, paper.cells, strict=True))
+        answer = tuple(option for option, count in enumerate(given) for _ in range(count))
+        contest.given.append((answer, paper.count, paper.line))
     return contest
 
 

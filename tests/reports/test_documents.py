@@ -98,6 +98,7 @@ ADA = [Seat("Ada")]
 OPEN = [
     Decision(verdict="elected", seats=ADA, open_seats=1, unfilled=[Unfilled(1, reason, "nominate", "X")])
     for reason in get_args(OpenReason)
+    if reason not in ("list_exhausted", "below_threshold")  # Only lists have these, and `test_lists.py` words them.
 ]
 TIED = [
     Decision(

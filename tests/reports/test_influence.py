@@ -13,6 +13,7 @@ from ballot.voting.counting.stability import could_change
 from ballot.voting.definitions.question import Question
 from ballot.voting.seating.contest import Contest
 from ballot.voting.seating.decision import Ruling, decide_election
+from tests.support.party_lists import list_question
 
 NAMES = ["Ada", "Bo", "Cy", "Di"]
 TERMS = {"seats": 2, "terms": ["2 years", "1 year"]}
@@ -71,6 +72,20 @@ def test_papers_that_chose_the_successor_have_changed_the_decision():
     question = Question("Who?", "plurality", NAMES, 1)
     assert of_paper(question, marks(5, 1), marks(0, 0, 2)) == "none"
     assert of_paper(question, marks(5, 1), marks(0, 0, 2), DECLINED) == "possible"
+
+
+def test_one_paper_with_heaped_votes_can_close_a_gap_of_three():
+    question = Question("Board", "cumulative", NAMES, 3)
+    assert of_paper(question, [(0, 0, 0)], [(2,)]) == "possible"
+    assert of_paper(question, [(0, 0, 0), (0,)], [(2,)]) == "none"
+    following = Question("Board", "cumulative", NAMES, 3, {"replacement": "next", "reserves": 1})
+    assert of_paper(following, [(0, 0, 0)] * 3 + [(1, 1, 1), (2,), (3,)], [(0,)]) == "possible"
+
+
+@pytest.mark.parametrize("papers", [1, 200])
+def test_nothing_is_proven_about_papers_for_lists(papers):
+    question = list_question("closed_list", "AB C")
+    assert of_paper(question, [(3,)] * 90, [(3,)] * papers) == "unknown"
 
 
 def test_both_claims_agree_with_trying_every_way_to_mark_the_ballots():

@@ -31,7 +31,7 @@ from ballot.voting.seating.decision_types import Decision, RoundLink, Ruling, Se
 from ballot.voting.seating.unopposed import decide_unopposed
 from tests.support import node
 from tests.support.decisions import contest, lettered
-from tests.support.histories import random_history
+from tests.support.histories import random_history, random_list_history
 from tests.support.statements import page_sentences, ported, record_of, sentences
 
 ENGLISH = catalogue("en")
@@ -71,10 +71,10 @@ def random_motion(rng):
     )
 
 
-def random_record(seed) -> ResultRecord:
+def random_record(seed, make_history=random_history) -> ResultRecord:
     """The last contest of a generated history, in random circumstances."""
     rng = random.Random(seed)
-    history = random_history(seed)
+    history = make_history(seed)
     number = len(history.contests) - 1
     held = history.counts(number)
     decision = replace(history.states[-1][number], rounds=[RoundLink(str(at), 0) for at in range(len(held))])
@@ -98,7 +98,7 @@ def random_record(seed) -> ResultRecord:
     summary = RoundSummary(
         election="", question=0, text="", full_text="", candidates=[], voters=99, voted=9, changes=[]
     )
-    vacant = int(seed % 5 == 0)
+    vacant = int(seed % 5 == 0 and not decision.lists)
     backs = [None, None, TakenBack("A mistake.", "", None)]
     return replace(
         record,
@@ -140,6 +140,7 @@ def generated():
     """Each record with its statements, and with what the port makes of it."""
     written = contest(Question("Who?", "plurality", ["A", "B"], 1, write_ins=1), [(("olu",), 3), ((0,), 1)])
     records = [*map(random_record, range(220)), *(random_motion(random.Random(seed)) for seed in range(60))]
+    records += [random_record(seed, random_list_history) for seed in range(120)]
     equal_surpluses = lettered("stv", "ABCD", "4 AC 4 BC 1 C 1 D", seats=3)
     records += [record_of(counted.question, counted.result) for counted in (written, equal_surpluses)]
     stated = [[statement for _, own in subjects_of(record) for statement in own] for record in records]
@@ -187,6 +188,8 @@ def test_every_layout_has_the_verdict_and_the_deciding_reasons(generated):
                 assert worded(ENGLISH, position) in text
             open_seats = record.decision_of(0).open_seats + sum(record.vacant_seats)
             stated = re.findall(r"(?<!Jo resigned\. )\b(\d+) seats? stays? open", text)
+            if (decision := record.decision_of(0)).lists and decision.tie:
+                open_seats -= decision.tie.seats  # These are stated as not decided yet.
             assert set(stated) <= {str(open_seats)}, text
             assert not (record.annulled and re.search(r"Carried|(is|are) elected|wins|unopposed|,yes,", text))
 

@@ -73,8 +73,9 @@ function trustOf(elections, digits) {
 /** How much a cheat would have needed, and how much room there was for one. */
 function figuresOf({ outcome, meeting, audited }) {
   const { fingerprint, codes_added: added, codes_replaced: replaced, codes_unsigned: unsigned, accounting } = audited;
+  const margins = (outcome ?? []).filter(({ lists }) => !lists).map(({ margin }) => margin);
   const figures = [
-    outcome && t("trust.margin", { margin: Math.min(...outcome.map(({ margin }) => margin)) }),
+    margins.length > 0 && t("trust.margin", { margin: Math.min(...margins) }),
     outcome && accounting.silent > 0 && t("trust.silent", { silent: accounting.silent }),
     fingerprint && t(meeting ? "trust.codes.meeting" : "trust.codes", { replaced, added }),
     unsigned > 0 && t("trust.codes.unsigned", { unsigned }),

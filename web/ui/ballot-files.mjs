@@ -8,8 +8,8 @@ import { saveFile } from "./files.mjs";
 import { t } from "./i18n.mjs";
 import { html, nothing } from "./page.mjs";
 
-/** BLT has preferences, and neither points nor grades. */
-const WITHOUT_BLT = ["points", "grades"];
+/** BLT has preferences, and no points, grades, heaped votes or lists. */
+const WITHOUT_BLT = ["points", "grades", "votes", "list"];
 
 export class BallotFiles {
   #problem = "";

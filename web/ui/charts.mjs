@@ -5,10 +5,11 @@ import { paperStatements } from "../lib/statements/count.mjs";
 import { verdictStatement } from "../lib/statements/decision.mjs";
 import { positionsOf } from "../lib/statements/index.mjs";
 import { only, without } from "../lib/statements/model.mjs";
-import { forUnit, tamed } from "../lib/statements/names.mjs";
+import { forUnit, tamed, totalsAreShares } from "../lib/statements/names.mjs";
 import { votesPicture } from "./charts/bars.mjs";
 import { resultCard, storiesOf, verdictOf } from "./charts/card.mjs";
 import { resultImage, savePicture } from "./charts/image.mjs";
+import { claimsTable, peopleTables } from "./charts/lists.mjs";
 import { stageCaption } from "./charts/stages.mjs";
 import { contestedRounds, idle } from "./charts/story.mjs";
 import { textOf, viewOf } from "./charts/wording.mjs";
@@ -122,7 +123,7 @@ export function questionResult(story, { title, brief = false }) {
 export const roundsOf = (story) => [otherRounds(story), roundByRound(story.counts.at(-1))];
 
 function otherRounds({ decision = null }) {
-  if (!(decision?.rounds.length > 1)) return nothing;
+  if (!(decision?.rounds?.length > 1)) return nothing;
   const link = ({ election }, at) => html`<a href="/e/#${election}">${t("decision.round", { number: at + 1 })}</a>`;
   return html`<p class="actions no-print">${decision.rounds.map(link)}</p>`;
 }
@@ -152,6 +153,7 @@ const allCounts = (story) => (story.isSuperseded ? [...story.further, story] : [
 
 /** Every figure in tables: to read, to print, to copy. @param {import("./charts/story.mjs").Story} story */
 function figureTables(story) {
+  if (story.outcome.lists) return [claimsTable(story), peopleTables(story)];
   const { grades, pairwise, write_ins: written } = story.result;
   const {
     caption = story.label || story.question.text,
@@ -186,12 +188,13 @@ const byPair = ({ result, order, names, label = "", hasShares = false }) => ({
 });
 
 /** @returns {Figures} */
-function byRound({ result, rounds, hasShares = false }) {
+function byRound({ question, result, rounds, hasShares = false }) {
   const bar = ({ bars }, option) => bars.find((one) => one.option === option);
   const [first] = rounds;
   if (rounds.length === 1) {
     const cells = (option) => [show(bar(first, option).votes), perCent(bar(first, option).percent)];
-    return { labels: [t(hasShares && first.unit === "votes" ? "charts.shares" : `charts.${first.unit}`), "%"], cells };
+    const isInShares = totalsAreShares(question, hasShares) && first.unit === "votes";
+    return { labels: [t(isInShares ? "charts.shares" : `charts.${first.unit}`), "%"], cells };
   }
   const unused = result.rounds.map(idle);
   return {

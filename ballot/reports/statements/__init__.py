@@ -10,6 +10,7 @@ Each module has a port of the same name in `web/lib/statements/`, because the ch
 | `count` | Withdrawals, written names and figures |
 | `ties` | How each tie was settled, and who drew the lots |
 | `doubts` | What could have changed the decision, and which votes nobody can verify or may not be secret |
+| `lists` | Each list's seats and people, and how the count shared the seats |
 | `lead` | By how much a sole winner won |
 | `minutes` | What only the minutes say about single rounds and counts. It needs no port |
 | `rounds` | The turnout of each round, and what the organiser changed in it |
@@ -25,6 +26,7 @@ from .count import count_statements, written_winners
 from .decision import explanations, next_steps, ruling_statements, unopposed_statement, verdict_statement
 from .doubts import doubt_statements
 from .lead import lead_of
+from .lists import between_lists
 from .model import ResultStatement, in_round, only, phrase, state
 from .rounds import as_withdrawal, rejected_in, round_statements, turnout_statements
 
@@ -71,7 +73,8 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
     if lead := lead_of(record, number):
         yield state("figure", "lead", lead, *written)
     yield from amendment_statements(record, number)
-    for statement in (*explanations(question, decision), *ruling_statements(record.rulings, number)):
+    rulings = (between_lists(question, ruling) for ruling in record.rulings)
+    for statement in (*explanations(question, decision), *ruling_statements(rulings, number)):
         yield as_withdrawal(record, number, statement)
     yield from doubt_statements(record, number)
     yield from round_statements(record, number)

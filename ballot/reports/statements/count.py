@@ -13,8 +13,9 @@ from ...voting.seating.decision_types import Decision
 from ..basis import DecidingCount
 from ..record import ResultRecord
 from .doubts import effect_of
+from .lists import list_figures
 from .model import Phrase, ResultStatement, Value, in_round, listed, phrase, state
-from .names import for_unit, option_list, option_name, shortened, votes_of
+from .names import for_unit, option_list, option_name, shortened, totals_are_shares, votes_of
 from .thresholds import threshold_statements
 from .ties import tie_statements
 
@@ -61,7 +62,7 @@ def count_title(count: DecidingCount, decision: Decision) -> ResultStatement:
 
 def _caption(count: DecidingCount, decision: Decision) -> Iterator[ResultStatement]:
     passed_over = {candidate.name for candidate in decision.passed_over}
-    if names := [name for name in count.winners if name in passed_over]:
+    if not decision.lists and (names := [name for name in count.winners if name in passed_over]):
         yield state("figure", "caption", phrase("decision.includes", names=listed(names)))
 
 
@@ -82,7 +83,10 @@ def _withdrawals(count: DecidingCount, has_shares: bool) -> Iterator[ResultState
         return
     phrases = [phrase("charts.withdrawn", names=option_list(question, withdrawn.options))]
     # Papers with several ticks are entered as totals, which do not tell what else a paper marked.
-    has_several_ticks = traits_of(question.method).marking == "some"
+    traits = traits_of(question.method)
+    has_several_ticks = traits.marking == "some" or traits.repeats_marks
+    if traits.has_lists and traits.repeats_marks:
+        phrases.append(phrase("charts.lists.withdrawn"))
     if withdrawn.votes and not count.is_recount and not has_several_ticks:
         phrases.append(phrase(for_unit("charts.withdrawn.votes", has_shares), votes=withdrawn.votes))
     yield state("reason", "count", *phrases)
@@ -94,7 +98,11 @@ def _votes(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
     deciding = count.outcome.deciding
     if deciding.unit == "options_beaten" or count.question.grades:
         return
-    unit = phrase("charts.shares" if has_shares and deciding.unit == "votes" else f"charts.{deciding.unit}")
+    is_in_shares = totals_are_shares(count.question, has_shares) and deciding.unit == "votes"
+    unit = phrase("charts.shares" if is_in_shares else f"charts.{deciding.unit}")
+    if traits.has_lists:
+        yield list_figures(count, unit)
+        return
     if traits.transfers:  # In a recount, those who are left out have passed their votes on.
         yield _stage(count, count.outcome.rounds[0], unit if count.is_recount else phrase("charts.first_preferences"))
     if not traits.transfers or (deciding.round > 1 and count.question.seats == 1):
@@ -122,6 +130,8 @@ def _totals(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
     blank = Decimal(str(left_blank(count.question, count.outcome))) - (spoilt if is_separable else 0)
     unit = ".shares" if has_shares else "" if traits_of(count.question.method).marking == "one" else ".ballots"
     yield phrase(f"charts.counted{unit}", count=count.outcome.counted)
+    if traits_of(count.question.method).repeats_marks:
+        yield phrase("charts.given", count=count.outcome.deciding.whole)
     if blank and is_separable and blank_means_abstain(count.question):
         yield phrase(for_unit("charts.abstained", has_shares), votes=votes_of(blank))
     elif blank:
@@ -137,9 +147,12 @@ def _paper(record: ResultRecord, number: int, count: DecidingCount) -> Iterator[
     if not (paper := outcome.paper):
         return
     influence = record.basis_of(number).paper if count.is_own else "unknown"
-    votes: Value = paper.votes
-    if counts_shares(record, count.question):
-        votes = phrase("charts.with_shares", ballots=paper.ballots, shares=paper.votes)
+    has_shares = counts_shares(record, count.question)
+    votes: Value = paper.ballots if has_shares else paper.votes
+    if traits_of(count.question.method).repeats_marks:
+        votes = phrase("charts.ballots", count=votes)
+    if has_shares:
+        votes = phrase("charts.with_shares", ballots=votes, shares=paper.votes)
     if record.in_meeting:  # Elsewhere `paper_statements` says it once for all questions.
         yield state("figure", "paper", phrase("decision.paper", votes=votes))
     # If all voted on paper, it goes without saying that the papers decided.

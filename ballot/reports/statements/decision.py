@@ -14,6 +14,7 @@ from ...voting.seating.finishing_order import VOID
 from ..basis import DecidingCount
 from ..decisions import departed, fills_vacancy, last_recounts, listed_reserves
 from ..record import RulingView
+from .lists import holder_statements, list_verdict
 from .model import Phrase, ResultStatement, Value, listed, phrase, state
 from .names import bracketed, for_subject, none_label, shortened, votes_of
 
@@ -25,6 +26,8 @@ def verdict_statement(
 
     `rejected` was the only candidate of the last round, and did not win it.
     """
+    if decision.lists:
+        return state("verdict", "decision", *list_verdict(question, decision))
     if is_amended and decision.verdict == "carried" and _is_motion(decision):
         return state("verdict", "decision", phrase("charts.verdict.amended"))
     return state("verdict", "decision", *_verdict(question, decision, vacant, rejected))
@@ -111,7 +114,8 @@ def explanations(question: Question | None, decision: Decision) -> list[ResultSt
         phrases += _reserves(question, decision)
     if len(decision.rounds) > 1:
         phrases.insert(0, phrase("decision.rounds", count=len(decision.rounds)))
-    return [state("reason", "decision", sentence) for sentence in phrases]
+    holders = holder_statements(decision) if question else ()
+    return [*holders, *(state("reason", "decision", sentence) for sentence in phrases)]
 
 
 def _is_motion(decision: Decision) -> bool:
@@ -122,7 +126,7 @@ def _ties(decision: Decision) -> Iterator[Phrase]:
     if decision.by_lot:
         yield phrase("decision.by_lot")
     for tie in decision.ties or filter(None, [decision.tie]):
-        if tie.about != "reserves" and not _is_motion(decision):
+        if tie.about != "reserves" and not _is_motion(decision) and not decision.lists:
             yield _tie(tie, decision)
     if decision.untried_ties:
         yield phrase("decision.untried_ties")
@@ -219,6 +223,8 @@ def next_steps(last: DecidingCount, decision: Decision, vacant: int = 0) -> Iter
         yield state("reason", "next", phrase("charts.open.new_vote"))
     elif decision.verdict == "not_carried" and is_latest and "further_rounds" in last.question.rules:
         yield state("reason", "next", phrase("decision.next.repeat"))
+    elif decision.lists and decision.open_seats:
+        yield state("reason", "next", phrase("charts.lists.next"))
     if vacant and any(gap.next_step != "new_election" for gap in decision.unfilled):
         yield state("reason", "next", phrase("decision.next.vacant"))
 

@@ -8,7 +8,7 @@ from ..basis import DecidingCount
 from ..record import ResultRecord
 from .count import counts_shares
 from .model import Phrase, Value, phrase
-from .names import option_name, shortened, votes_of
+from .names import option_name, shortened, totals_are_shares, votes_of
 
 
 def lead_of(record: ResultRecord, number: int) -> Phrase | None:
@@ -16,7 +16,7 @@ def lead_of(record: ResultRecord, number: int) -> Phrase | None:
     count = record.signed_count(number)
     decision = record.decision_of(number)
     winners = count.winners
-    if len(winners) != 1 or decision.open_seats or record.basis_of(number).counts:
+    if decision.lists or len(winners) != 1 or decision.open_seats or record.basis_of(number).counts:
         return None
     if [(seat.name, seat.term) for seat in decision.seats] != [(winners[0], None)]:
         return None
@@ -26,7 +26,7 @@ def lead_of(record: ResultRecord, number: int) -> Phrase | None:
         return None  # Its sentence speaks of half of the voters.
     if count.outcome.deciding.unit == "options_beaten" or count.question.grades:
         return _without_totals(count, winners[0])
-    return _by_totals(count, winners[0], counts_shares(record, count.question))
+    return _by_totals(count, winners[0], totals_are_shares(count.question, counts_shares(record, count.question)))
 
 
 def _without_totals(count: DecidingCount, name: str) -> Phrase | None:

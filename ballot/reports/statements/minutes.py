@@ -16,7 +16,14 @@ from .model import Phrase, ResultStatement, listed, phrase, state
 from .names import for_subject
 
 SEAT_RULES = ("limit", "reserved", "other_office")
-OUTCOMES = ("decision.accepted", "decision.reserves", "decision.tied", "decision.untried_ties", "charts.seat.open")
+OUTCOMES = (
+    "charts.lists.",
+    "decision.accepted",
+    "decision.reserves",
+    "decision.tied",
+    "decision.untried_ties",
+    "charts.seat.open",
+)
 """How the keys begin of those reasons that say where matters stand."""
 
 

@@ -23,6 +23,11 @@ def for_unit(key: str, has_shares: bool) -> str:
     return f"{key}.shares" if has_shares else key
 
 
+def totals_are_shares(question: Question, has_shares: bool) -> bool:
+    """Tells whether a candidate's total is a number of shares. Where votes can be heaped, each share gives several."""
+    return has_shares and not traits_of(question.method).repeats_marks
+
+
 def option_name(question: Question, option: int) -> Value:
     """Labels an option as an answer. The product's own words are translated, and all others stay as written."""
     if is_yes_no(question) and option == 0:

@@ -10,6 +10,7 @@ from ...voting.further_rounds.lone_candidate import is_yes_no
 from ..basis import DecidingCount
 from ..decisions import departed
 from ..record import ResultRecord
+from .lists import apportionment_statements
 from .model import Phrase, ResultStatement, listed, phrase, state
 from .names import for_unit, option_list
 
@@ -20,6 +21,8 @@ def tie_statements(
     record: ResultRecord, number: int, count: DecidingCount, *, has_shares: bool
 ) -> list[ResultStatement]:
     """Names every tie that decided a seat, and every lot. The decision states the ties that are left to a ruling."""
+    if count.outcome.lists:
+        return list(apportionment_statements(count, record.decision_of(number)))
     if is_yes_no(count.question):
         return []  # The verdict says that a tie is not enough.
     statements = list(_settled(record, number, count, has_shares))

@@ -16,17 +16,25 @@ from ballot.voting.counting import METHODS, Tally, lot
 from ballot.voting.counting.conditions import CONDITIONS, electorates
 from ballot.voting.counting.method import Form
 from ballot.voting.counting.seat_rules import SEAT_RULES
+from ballot.voting.counting.traits import traits_of
 from ballot.voting.definitions.definition import Question, check_questions
 from ballot.voting.franchise import Franchise
 from ballot.voting.seating.contest import Contest
 from ballot.voting.seating.decision import decide_election
+from tests.support.party_lists import random_marks
 
 NAMES = ["Zoe", "@ada", "Bo [Acme]", "Émile, the younger", "None of these"]
+HEAPED_OR_LIST = ("votes", "list")
 SEED = bytes(range(32))
 HOUSES = [{"needs": ">1/3", "group": "A", "of": "roll"}, {"needs": 1, "group": "B", "by": "heads"}]
 LIMITS = [{"name": "Staff", "candidates": NAMES[:3], "at_most": 1}]
+LISTS = [{"name": "Harbour", "candidates": NAMES[2::-1]}, {"name": "Meadow", "candidates": NAMES[3:]}]
+BY_LISTS = {"lists": LISTS, "formula": "dhondt", "exhausted": "vacant"}
 RULES = [
-    *((method, {}) for method in METHODS),
+    *((method, BY_LISTS if traits_of(method).has_lists else {}) for method in METHODS),
+    ("cumulative", {"seats": 2, "per_candidate": 2}),
+    ("closed_list", BY_LISTS | {"seats": 4, "threshold": ">1/4", "exhausted": "pass_on", "larger_first": True}),
+    ("open_list", BY_LISTS | {"seats": 3, "formula": "largest_remainder", "list_votes": True, "ties": "decide"}),
     ("motion", {"needs": ">=2/5", "of": "took_part", "min_yes": 2}),
     ("motion", {"min_yes": "1/4", "ties": "decide"}),
     ("motion", {"count_by": "both"}),
@@ -55,8 +63,12 @@ def question_with(method, rules, write_ins=0):
     if method == "motion":
         return Question("Agreed?", method, ["Yes", "No", "Abstain"], 1, rules)
     grades = ["Good", "Fair", "Poor"] if method == "majority_judgement" else []
-    write_ins *= METHODS[method].form is Form.LIST and method != "borda"
-    most = {"plurality": 1, "borda": 3}.get(method, 5)
+    write_ins *= (
+        METHODS[method].form is Form.LIST and method != "borda" and traits_of(method).marking not in HEAPED_OR_LIST
+    )
+    most = (
+        1 if "list_votes" in rules else {"plurality": 1, "borda": 3, "closed_list": 1, "cumulative": 7}.get(method, 5)
+    )
     return Question("Who?", method, NAMES, most, rules, grades, write_ins, ["Di"] * write_ins)
 
 
@@ -66,6 +78,8 @@ def random_answer(chance, question):
         return []
     if method.form is not Form.LIST:
         return chance.choices([-1, *method.numbers(question)], k=len(options))
+    if traits_of(question.method).marking in HEAPED_OR_LIST:
+        return list(random_marks(chance, question))
     length = chance.randint(1, question.max_choices)
     marks = chance.choices([-2, -1, *options], k=length) if question.method == "irv" else chance.sample(options, length)
     return [chance.choice(["di", "ed", "flo"]), *marks[1:]] if question.write_ins and chance.random() < 0.4 else marks
@@ -129,7 +143,7 @@ def test_every_download_gives_the_official_winners(method, rules, count):
         options += [f"--max-choices={question.max_choices}", *(f"--grade={grade}" for grade in question.grades)]
         for form, content in official.files.items():
             again = count(form, content, *options, rules=rules)
-            if rules.get("conditions") is HOUSES:
+            if rules.get("conditions") is HOUSES or traits_of(method).has_lists:
                 assert "count the election's JSON download" in again
             else:
                 assert winners(again) == winners(official.decision), (seed, form)
@@ -140,6 +154,31 @@ def test_somebody_who_withdrew_has_no_votes_in_the_table(count):
     files = Counted(Question("Chair", "irv", ["Ada", "Bo", "Cy"], 3), voters, {0}).files
     assert files["csv"].decode().splitlines()[1:] == ["14,Cy,,", "6,Bo,,", "0,Ada (withdrawn),,", "0,Bo,,", "0,Cy,,"]
     assert [list(winners(count(*file, "--method=irv"))) for file in files.items()] == [["Cy"]] * 2
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "count,vote 1,vote 2,vote 3\n2,Cy,Ada,Cy\n3,Bo,,\n1,,Ada,Ada\n",
+        "count,votes\n2,Cy;Ada;Cy\n3,Bo\n1,Ada;Ada\n",
+        "count,Ada,Bo,Cy\n2,1,0,2\n3,,x,\n1,2,,\n",
+    ],
+    ids=["columns", "one cell", "grid"],
+)
+def test_cumulative_votes_are_read_from_repeated_names_or_from_numbers(table, count):
+    assert winners(count("csv", table.encode(), "--method=cumulative", "--seats=2")).keys() == {"Ada", "Cy"}
+    assert "line 2: more votes are given" in count("csv", table.encode(), "--method=cumulative", "--max-choices=2")
+
+
+def test_lists_are_printed_with_their_votes_seats_holders_and_reserves(tmp_path, count):
+    official = Counted(question_with("closed_list", BY_LISTS | {"seats": 3}), [([5], 7, ""), ([6], 3, "")])
+    assert list(official.files) == ["csv"]
+    (path := tmp_path / "lists.json").write_bytes(official.json)
+    printed = CliRunner().invoke(count_command, [str(path), "--without=@ada"], catch_exceptions=False).output
+    assert "Harbour 7 70% 2" in " ".join(printed.replace("│", " ").split())
+    assert "Elected from “Harbour”: Bo [Acme] and Zoe." in printed and "Reserves, in order: None of these." in printed
+    assert "margin" not in printed
+    assert "Harbour" in count("json", official.json, "--without=Harbour")
 
 
 def test_other_names_together_do_not_win(count):

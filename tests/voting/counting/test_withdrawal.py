@@ -89,7 +89,8 @@ def test_whoever_withdraws_is_in_no_round_and_no_second_round():
             continue
         question, result = msgspec.convert(case["question"], Question), case["result"]
         outcome = outcome_of(question, result)
-        named = {*outcome.winners, *(line.option for entry in outcome.rounds for line in entry.standing)}
+        rounds = [] if outcome.lists else outcome.rounds  # Their votes still count for their list.
+        named = {*outcome.winners, *(line.option for entry in rounds for line in entry.standing)}
         assert named.isdisjoint(case["withdrawn"])
         assert headline(question, outcome) and remarks(question, outcome)
         for again in second_round([question], {"questions": [result]}):

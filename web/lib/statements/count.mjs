@@ -4,8 +4,9 @@
 import { blankMeansAbstain, isByHeads } from "../counting/conditions.mjs";
 import { traitsOf } from "../counting/traits.mjs";
 import { effectOf } from "./doubts.mjs";
+import { listFigures } from "./lists.mjs";
 import { listed, phrase, state } from "./model.mjs";
-import { difference, forUnit, optionList, optionName, shortened, tamed, votesOf } from "./names.mjs";
+import { difference, forUnit, optionList, optionName, shortened, tamed, totalsAreShares, votesOf } from "./names.mjs";
 import { decisionOf, roundsHeld, winnersOf } from "./record.mjs";
 import { thresholdStatements } from "./thresholds.mjs";
 import { tieStatements } from "./ties.mjs";
@@ -56,9 +57,9 @@ export function countTitle({ round, question, result: { withdrawn }, is_recount:
 }
 
 /** @param {Count} count @param {Decision} decision */
-function* caption(count, { passed_over: passed = [] }) {
+function* caption(count, { passed_over: passed = [], lists }) {
   const names = winnersOf(count).filter((winner) => passed.some(({ name }) => name === winner));
-  if (names.length) yield state("figure", "caption", phrase("decision.includes", { names: listed(names) }));
+  if (names.length && !lists) yield state("figure", "caption", phrase("decision.includes", { names: listed(names) }));
 }
 
 /** @param {Count} count */
@@ -75,7 +76,9 @@ function* withdrawals({ question, outcome: { withdrawn }, is_recount: isRecount 
   if (!withdrawn?.options.length) return;
   const phrases = [phrase("charts.withdrawn", { names: optionList(question, withdrawn.options) })];
   // Papers with several ticks are entered as totals, which do not tell what else a paper marked.
-  const hasSeveralTicks = traitsOf(question.method).marking === "some";
+  const { marking, repeatsMarks, hasLists } = traitsOf(question.method);
+  const hasSeveralTicks = marking === "some" || repeatsMarks;
+  if (hasLists && repeatsMarks) phrases.push(phrase("charts.lists.withdrawn"));
   if (withdrawn.votes && !isRecount && !hasSeveralTicks)
     phrases.push(phrase(forUnit("charts.withdrawn.votes", hasShares), { votes: withdrawn.votes }));
   yield state("reason", "count", ...phrases);
@@ -90,7 +93,12 @@ function* stages(count, hasShares) {
   const { transfers } = traitsOf(question.method);
   const deciding = outcome.rounds[outcome.round - 1];
   if (deciding.unit === "options_beaten" || question.grades?.length) return;
-  const unit = phrase(hasShares && deciding.unit === "votes" ? "charts.shares" : `charts.${deciding.unit}`);
+  const isInShares = totalsAreShares(question, hasShares) && deciding.unit === "votes";
+  const unit = phrase(isInShares ? "charts.shares" : `charts.${deciding.unit}`);
+  if (outcome.lists) {
+    yield listFigures(count, unit);
+    return;
+  }
   // In a recount, those who are left out have passed their votes on.
   if (transfers) yield stage(count, outcome.rounds[0], count.is_recount ? unit : phrase("charts.first_preferences"));
   if (!transfers || (deciding.round > 1 && (question.rules?.seats ?? 1) === 1)) yield stage(count, deciding, unit);
@@ -127,6 +135,8 @@ function* totals(count, hasShares) {
   const blank = difference(leftBlank(count), isSeparable ? spoilt : 0);
   const unit = hasShares ? ".shares" : traitsOf(count.question.method).marking === "one" ? "" : ".ballots";
   yield phrase(`charts.counted${unit}`, { count: counted });
+  if (traitsOf(count.question.method).repeatsMarks)
+    yield phrase("charts.given", { count: count.outcome.rounds[0].whole });
   if (blank && isSeparable && blankMeansAbstain(count.question))
     yield phrase(forUnit("charts.abstained", hasShares), { votes: blank });
   else if (blank) yield phrase(`charts.blank${unit}`, { count: blank });
@@ -138,9 +148,10 @@ function* totals(count, hasShares) {
 function* onPaper(record, number, { question, result, outcome: { paper, decimals }, is_own: isOwn }) {
   if (!paper) return;
   const influence = (isOwn && record.basis?.[number]?.paper) || "unknown";
-  const votes = countsShares(record, question)
-    ? phrase("charts.with_shares", { ballots: paper.ballots, shares: paper.votes })
-    : paper.votes;
+  const hasShares = countsShares(record, question);
+  const count = hasShares ? paper.ballots : paper.votes;
+  const ballots = traitsOf(question.method).repeatsMarks ? phrase("charts.ballots", { count }) : count;
+  const votes = hasShares ? phrase("charts.with_shares", { ballots, shares: paper.votes }) : ballots;
   // Elsewhere `paperStatements` says it once for all questions.
   if (record.in_meeting) yield state("figure", "paper", phrase("decision.paper", { votes }));
   // If all voted on paper, it goes without saying that the papers decided.

@@ -3,6 +3,7 @@
 
 import { isRecounted } from "../counting/conditions.mjs";
 import { isYesNo } from "../definitions/yes-no.mjs";
+import { holderStatements, listVerdict } from "./lists.mjs";
 import { listed, phrase, state } from "./model.mjs";
 import { bracketed, forSubject, noneLabel, shortened, votesOf } from "./names.mjs";
 import { roundsHeld } from "./record.mjs";
@@ -22,6 +23,7 @@ export const VOID = ["no_quorum", "undecided"];
  * @param {Partial<Question>} question @param {Decision} decision
  */
 export function verdictStatement(question, decision, { isAmended = false, vacant = 0, rejected = "" } = {}) {
+  if (decision.lists) return state("verdict", "decision", ...listVerdict(question, decision));
   if (isAmended && decision.verdict === "carried" && isMotion(decision))
     return state("verdict", "decision", phrase("charts.verdict.amended"));
   return state("verdict", "decision", ...verdictOn(question, decision, vacant, rejected));
@@ -109,7 +111,7 @@ export function explanations(question, decision) {
     ...reserves(question, decision),
   ];
   if (roundsHeld(decision) > 1) phrases.unshift(phrase("decision.rounds", { count: roundsHeld(decision) }));
-  return phrases.map((sentence) => state("reason", "decision", sentence));
+  return [...holderStatements(decision), ...phrases.map((sentence) => state("reason", "decision", sentence))];
 }
 
 /** @param {Decision} decision */
@@ -123,7 +125,7 @@ function* openTies(decision) {
   const { tie: first, ties = [] } = decision;
   if (decision.by_lot) yield phrase("decision.by_lot");
   for (const tie of first && !ties.length ? [first] : ties)
-    if (tie.about !== "reserves" && !isMotion(decision)) yield openTie(tie, decision);
+    if (tie.about !== "reserves" && !isMotion(decision) && !decision.lists) yield openTie(tie, decision);
   if (decision.untried_ties) yield phrase("decision.untried_ties");
 }
 
@@ -240,6 +242,7 @@ export function* nextSteps(last, decision, vacant = 0) {
   else if (needsRound) yield state("reason", "next", phrase("charts.open.new_vote"));
   else if (verdict === "not_carried" && isLatest && last.question.rules?.further_rounds)
     yield state("reason", "next", phrase("decision.next.repeat"));
+  else if (decision.lists && decision.open_seats) yield state("reason", "next", phrase("charts.lists.next"));
   if (vacant && unfilled.some((gap) => gap.next_step !== "new_election"))
     yield state("reason", "next", phrase("decision.next.vacant"));
 }

@@ -6,6 +6,7 @@ import { countStatements, writtenWinners } from "./count.mjs";
 import { explanations, nextSteps, rulingStatements, unopposedStatement, verdictStatement } from "./decision.mjs";
 import { doubtStatements } from "./doubts.mjs";
 import { leadOf } from "./lead.mjs";
+import { betweenLists } from "./lists.mjs";
 import { only, phrase, state } from "./model.mjs";
 import { decidingCounts, decisionOf, roundsHeld, signedCount } from "./record.mjs";
 import { asWithdrawal, rejectedIn, roundStatements, turnoutStatements } from "./rounds.mjs";
@@ -59,7 +60,8 @@ function* decided(record, number) {
   yield { ...verdict, more: [...verdict.more, ...written] };
   if (lead) yield state("figure", "lead", lead, ...written);
   yield* amendmentStatements(record, number);
-  for (const statement of [...explanations(question, decision), ...rulingStatements(record.rulings ?? [], number)])
+  const rulings = (record.rulings ?? []).map((ruling) => betweenLists(question, ruling));
+  for (const statement of [...explanations(question, decision), ...rulingStatements(rulings, number)])
     yield asWithdrawal(record, number, statement);
   yield* doubtStatements(record, number);
   yield* roundStatements(record, number);

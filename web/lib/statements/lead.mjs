@@ -5,7 +5,7 @@ import { traitsOf } from "../counting/traits.mjs";
 import { isYesNo } from "../definitions/yes-no.mjs";
 import { countsShares } from "./count.mjs";
 import { phrase } from "./model.mjs";
-import { candidatesOf, difference, optionName, shortened } from "./names.mjs";
+import { candidatesOf, difference, optionName, shortened, totalsAreShares } from "./names.mjs";
 import { decisionOf, signedCount } from "./record.mjs";
 
 /** @import { Count, ResultRecord } from "./record.mjs" */
@@ -16,16 +16,16 @@ import { decisionOf, signedCount } from "./record.mjs";
  */
 export function leadOf(record, number) {
   const count = signedCount(record, number);
-  const { seats = [], open_seats: open, by_lot: byLot } = decisionOf(record, number);
+  const { seats = [], open_seats: open, by_lot: byLot, lists } = decisionOf(record, number);
   const { winners, rounds } = count.outcome;
-  if (winners.length !== 1 || open || record.basis?.[number]?.counts?.length) return null;
+  if (lists || winners.length !== 1 || open || record.basis?.[number]?.counts?.length) return null;
   const name = candidatesOf(count.question)[winners[0]];
   if (seats.length !== 1 || seats[0].name !== name || seats[0].term) return null;
   if (isYesNo(count.question) || (wonTheLot(count.outcome) && !byLot)) return null;
   // The sentence about grades speaks of half of the voters.
   if (count.question.grades?.length && countsShares(record, count.question)) return null;
   if (rounds[0].unit === "options_beaten" || count.question.grades?.length) return withoutTotals(count, name);
-  return byTotals(count, name, countsShares(record, count.question));
+  return byTotals(count, name, totalsAreShares(count.question, countsShares(record, count.question)));
 }
 
 /** @param {Count["outcome"]} outcome */

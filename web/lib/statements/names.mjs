@@ -22,8 +22,21 @@ export const forSubject = (key, { rules }) => (rules?.things ? `${key}.things` :
 /** The key of a message that speaks of either votes or shares. @param {string} key */
 export const forUnit = (key, hasShares = false) => (hasShares ? `${key}.shares` : key);
 
+/**
+ * Tells whether a candidate's total is a number of shares. Where votes can be heaped, each share gives several.
+ * @param {Question} question
+ */
+export const totalsAreShares = ({ method }, hasShares = false) => hasShares && !traitsOf(method).repeatsMarks;
+
+/** Returns the lists, of which other methods have none. @param {Partial<Question>} question */
+export const listsIn = ({ rules }) => /** @type {{name: string, candidates: string[]}[]} */ (rules?.lists ?? []);
+
 /** @param {Question} question */
-export const candidatesOf = ({ options, declared = [] }) => [...options, ...declared];
+export const candidatesOf = (question) => [
+  ...question.options,
+  ...(question.declared ?? []),
+  ...listsIn(question).map(({ name }) => name),
+];
 
 /**
  * Labels an option as an answer. The product's own words are translated, and all others stay as written.

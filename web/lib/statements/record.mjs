@@ -1,7 +1,7 @@
 // @ts-check
 // The record of a result, as in `ballot/reports/record.py`. The API's results are one, and the check page builds its own.
 
-import { candidatesOf } from "./names.mjs";
+import { candidatesOf, listsIn } from "./names.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -53,7 +53,13 @@ export function decisionOf(record, number) {
   if (record.decision) return record.decision[number];
   const { question, outcome } = signedCount(record, number);
   const seats = outcome.winners.map((winner) => ({ name: candidatesOf(question)[winner] }));
-  return { verdict: outcome.verdict, seats, open_seats: outcome.open_seats, by_lot: outcome.by_lot };
+  const decision = { verdict: outcome.verdict, seats, open_seats: outcome.open_seats, by_lot: outcome.by_lot };
+  const lists = outcome.lists?.map((counted, place) => {
+    const { name, candidates } = listsIn(question)[place];
+    const holders = seats.map((seat) => seat.name).filter((holder) => candidates.includes(holder));
+    return { name, seats: counted.seats, holders, reserves: [] };
+  });
+  return lists ? { ...decision, lists } : decision;
 }
 
 /** @param {Decision} decision */

@@ -3,6 +3,7 @@
 
 import { isYesNo } from "../definitions/yes-no.mjs";
 import { departed } from "./decision.mjs";
+import { apportionmentStatements } from "./lists.mjs";
 import { listed, phrase, state } from "./model.mjs";
 import { candidatesOf, forUnit, optionList } from "./names.mjs";
 import { decisionOf, roundsHeld, winnersOf } from "./record.mjs";
@@ -20,6 +21,7 @@ const TIE_BREAKS = { majority_value: "grades", earlier_round: "earlier" };
  * @param {ResultRecord} record @param {number} number @param {Count} count @param {boolean} hasShares
  */
 export function tieStatements(record, number, count, hasShares) {
+  if (count.outcome.lists) return [...apportionmentStatements(count, decisionOf(record, number))];
   if (isYesNo(count.question)) return []; // The verdict says that a tie is not enough.
   const statements = [...settled(record, number, count, hasShares)];
   const forRunoff = lotForRunoff(record, number, count);

@@ -1,7 +1,7 @@
 // @ts-check
 // The figures at the top of the dashboard: turnout, time and invitations.
 
-import { percent } from "../../lib/counting/outcome.mjs";
+import { percent } from "../../lib/counting/percent.mjs";
 import { perCent } from "../../ui/charts/words.mjs";
 import { locale, moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";

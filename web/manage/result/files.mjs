@@ -4,6 +4,7 @@ import { blankMeansAbstain } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { leftBlank } from "../../lib/statements/count.mjs";
 import { positionsOf } from "../../lib/statements/index.mjs";
+import { allVotes, byVotes } from "../../lib/statements/lists.mjs";
 import { headline, withInlineHeadings, without } from "../../lib/statements/model.mjs";
 import { decisionOf } from "../../lib/statements/record.mjs";
 import { storiesOf } from "../../ui/charts/card.mjs";
@@ -53,17 +54,26 @@ const withoutMarks = (text) => text.replace(/[\u2068\u2069]/g, "");
 /** Only those who hold the `seats` are elected. They come first, unless they are exactly the winners of the count. */
 function rowsOf(story, seats) {
   const winners = story.outcome.winners.map((option) => story.names[option]);
-  const countStands = seats.length === winners.length && seats.every(({ name }) => winners.includes(name));
+  const countStands =
+    !story.outcome.lists && seats.length === winners.length && seats.every(({ name }) => winners.includes(name));
   const furtherRows = (count) => {
     const question = `${story.question.text} – ${withoutMarks(count.label)}`;
     return countRows(count, false).map((row) => ({ ...row, question }));
   };
   return [
     ...(countStands ? [] : seats).map(({ name, term }) => ({ option: name, elected: t("yes"), note: term })),
+    ...byVotes(story).map((entry) => listRow(story, entry)),
     ...countRows(story, countStands),
     ...story.further.flatMap(furtherRows),
     { note: noteOf(story.statements) },
   ];
+}
+
+function listRow(story, { option, votes, percent }) {
+  const seating = story.decision?.lists[option - story.question.options.length];
+  const note = [t("charts.lists.list"), ...(seating ? [t("rounds.rule.seats", { number: seating.seats })] : [])];
+  const share = percent === null ? {} : { percent: percent.toFixed(1), of: allVotes(story) };
+  return { option: story.names[option], votes, ...share, note: note.join(", ") };
 }
 
 function countRows(story, countStands) {
@@ -80,10 +90,13 @@ function countRows(story, countStands) {
 
 function roundRows({ question, result, names }, { round, unit, whole, standing }, countStands) {
   const grade = result.grades ? t("sheet.grade", { grade: question.grades[round - 1] }) : "";
+  const { marking, hasLists } = traitsOf(question.method);
+  if (marking === "list") return []; // The votes of closed lists have their own rows already.
+  const remark = (option) => (hasLists && option >= question.options.length ? t("charts.lists.own") : grade);
   const line = ({ option, votes, percent, fate }) => ({
     ...{ round, option: names[option], [unit]: votes, percent: percent?.toFixed(1), of: percent === null ? "" : whole },
     elected: fate === "elected" && countStands ? t("yes") : "",
-    note: fate === "out" ? t("charts.bar.out") : grade,
+    note: fate === "out" ? t("charts.bar.out") : remark(option),
   });
   const unused = idle(result.rounds[round - 1]);
   return [

@@ -3,6 +3,7 @@
 
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { verdictStatement } from "../../lib/statements/decision.mjs";
+import { holderStatements, listsWith } from "../../lib/statements/lists.mjs";
 import { listed, phrase } from "../../lib/statements/model.mjs";
 import { api } from "../../ui/api.mjs";
 import { textOf, viewOf } from "../../ui/charts/wording.mjs";
@@ -26,6 +27,7 @@ import { Form, submitting } from "../form.mjs";
  * @property {string} election
  * @property {object} body
  * @property {Schemas["OpenTie"]} [tie]
+ * @property {Record<string, string>} [lists] In a tie between lists, the list of each person whom it names.
  * @property {boolean} [freesSeat] Whether a further round could then fill a seat.
  */
 
@@ -143,7 +145,7 @@ export class Rulings {
       <form novalidate @submit=${submitting(() => this.#submit(results, ruling))}>
         ${this.#select("kind", "kind", kind, kinds)}
         ${ruling.tie && ofKind.length === 1 ? nothing : this.#select("who", WHICH[kind] ?? "who", keyOf(ruling), subjects)}
-        ${ruling.tie ? this.#tied(ruling.tie) : nothing}
+        ${ruling.tie ? this.#tied(ruling.tie, ruling.lists) : nothing}
         ${ruling.freesSeat ? newVote : nothing} ${reason}
         ${this.#preview ? notice({ kind: "warn", title: t("rulings.preview.title"), text: this.#preview }) : nothing}
         <div class="actions">${button(t(this.#preview ? "rulings.record" : "rulings.preview"), { kind: "main", type: "submit", busy: this.desk.busy })}</div>
@@ -158,10 +160,13 @@ export class Rulings {
     return html`<div translate=${key === "kind" ? "yes" : "no"}>${select}</div>`;
   }
 
-  /** @param {Schemas["OpenTie"]} tie */
-  #tied({ candidates, about }) {
+  /** @param {Schemas["OpenTie"]} tie @param {Ruling["lists"]} lists */
+  #tied({ candidates, about }, lists) {
+    /** @param {string} name */
+    const label = (name) =>
+      lists ? html`<span>${asWritten(lists[name])} (${asWritten(name)})</span>` : asWritten(name);
     /** @type {[string, unknown][]} */
-    const options = candidates.map((name) => [name, asWritten(name)]);
+    const options = candidates.map((name) => [name, label(name)]);
     const buttons =
       candidates.length === 2
         ? radioButtons("ruling-chosen", options, this.#entry.values.chosen[0], (name) =>
@@ -228,9 +233,15 @@ const contestsWithRulings = (results) =>
 /** @param {{decision: Decision, rulings: Ruling[]}} contest */
 const isTied = ({ decision, rulings }) => Boolean(decision.tie?.decidable && rulings[0].tie);
 
+/** Returns those who could still move up. A tied list may have no seat yet. @param {Decision} decision */
+const reservesOf = ({ reserves = [], lists, tie }) =>
+  lists ? [...lists.flatMap((entry) => entry.reserves), ...(tie?.candidates ?? [])] : reserves;
+
 /** In the order in which they are offered. @param {Results} results @param {number} number @returns {Ruling[]} */
 function possibleRulings(results, number) {
-  const { seats = [], reserves = [], runoff = [], tie, ties = [], rounds } = contestsOf(results)[number].decision;
+  const contest = contestsOf(results)[number];
+  const { seats = [], runoff = [], tie, ties = [], rounds, lists } = contest.decision;
+  const reserves = reservesOf(contest.decision);
   const holders = seats.map(({ name }) => name);
   const silent = seats.filter(({ accepted }) => !accepted).map(({ name }) => name);
   const hasBallot = number in results.questions && !traitsOf(results.questions[number].method).isMotion;
@@ -239,7 +250,7 @@ function possibleRulings(results, number) {
     [...new Set(names)].map((name) => {
       const stoodIn = results.rounds?.[number]?.find(({ candidates }) => candidates.includes(name));
       const { election, question } = stoodIn ?? rounds[0];
-      const freesSeat = hasBallot && !["accepted", "conceded"].includes(kind) && holders.includes(name);
+      const freesSeat = hasBallot && !lists && !["accepted", "conceded"].includes(kind) && holders.includes(name);
       // To withdraw between two rounds is to decline the office before winning it.
       const body = { kind: kind === "withdrew" ? "declined" : kind, question, candidates: [name] };
       return { kind, label: name, election, body, freesSeat };
@@ -260,7 +271,8 @@ function possibleRulings(results, number) {
     const [{ candidates }, { election, question }] = [open, rounds[(open.round ?? 1) - 1]];
     return {
       kind: "tie",
-      label: candidates.join(", "),
+      label: listsWith(contest, candidates).join(", "),
+      lists: lists && Object.fromEntries(candidates.map((name) => [name, listsWith(contest, [name])[0]])),
       election,
       body: { kind: "tie", question, candidates },
       tie: open,
@@ -268,7 +280,7 @@ function possibleRulings(results, number) {
   });
   const inForce = (results.rulings ?? []).filter((made) => made.question === number && !made.taken_back);
   const takingBack = inForce.map((made) => {
-    const label = `${t(`rulings.kind.${made.kind}`)}: ${(made.kind === "tie" ? made.chosen : made.candidates).join(", ")}`;
+    const label = `${t(`rulings.kind.${made.kind}`)}: ${(made.kind === "tie" ? listsWith(contest, made.chosen) : made.candidates).join(", ")}`;
     return { kind: "take_back", label, election: made.election, body: { number: made.number } };
   });
   return [...(tie ? [...onTies, ...personal] : [...personal, ...onTies]), ...takingBack]; // Reserves' ties are not urgent.
@@ -280,10 +292,16 @@ function differences(results, { decision: decisions, others = [], skipped = [] }
     const rounds = JSON.stringify(before.decision.rounds);
     const decision = decisions.find((/** @type {Decision} */ other) => JSON.stringify(other.rounds) === rounds);
     const after = { ...before, decision: decision ?? before.decision };
-    return textOf(...outcomeOf(after)) === textOf(...outcomeOf(before)) ? [] : [after];
+    const known = outcomeOf(before).map((statement) => textOf(statement));
+    const statements = outcomeOf(after);
+    if (textOf(...statements) === textOf(...outcomeOf(before))) return [];
+    // Of many lists, only those that change are shown.
+    const news = statements.filter((statement) => !known.includes(textOf(statement)));
+    return [{ text: after.text, statements: after.decision.lists && news.length ? news : statements }];
   });
-  const sentences = [...changed, ...others].map(
-    (contest) => html`${asWritten(contest.text)} → ${viewOf(...outcomeOf(contest))} `,
+  const elsewhere = others.map((/** @type {Contest} */ other) => ({ text: other.text, statements: outcomeOf(other) }));
+  const sentences = [...changed, ...elsewhere].map(
+    ({ text, statements }) => html`${asWritten(text)} → ${viewOf(...statements)} `,
   );
   const advice = skipped.map(
     (/** @type {Schemas["SkippedOfficer"]} */ { name, office }) =>
@@ -297,5 +315,17 @@ function outcomeOf(contest) {
   const { decision, vacant } = contest;
   const runoff = decision.verdict === "no_majority" ? (decision.runoff ?? []) : [];
   const nextRound = runoff.length ? [phrase("rulings.preview.runoff", { names: listed(runoff, ", ") })] : [];
-  return [verdictStatement(contest, decision, { vacant }), ...nextRound];
+  return [
+    verdictStatement(contest, decision, { vacant }),
+    ...nextRound,
+    ...(decision.lists ? listSeats(decision) : []),
+  ];
+}
+
+/** States who follows whom, and who holds each list's seats. @param {Decision} decision */
+function listSeats(decision) {
+  const successions = decision.seats.flatMap(({ name, replaces: other }) =>
+    other ? [phrase("decision.replaces", { name, other })] : [],
+  );
+  return [...successions, ...Array.from(holderStatements(decision), ({ key, values }) => phrase(key, values))];
 }

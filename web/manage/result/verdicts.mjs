@@ -52,6 +52,10 @@ function questionRow(story) {
     ({ key, topic }) => topic !== "method" && !(namesLot && key === "decision.by_lot"),
   );
   const isPlain = !reasons.length && verdictOf(story) === "elected" && traitsOf(question.method).ticks;
+  if (story.outcome.lists)
+    return html`<section class="verdict-lists" data-verdict=${verdictOf(story)}>
+      ${heading(question.text, statements)} ${reasons.map(remark)} ${counts.map(countPicture)}
+    </section>`;
   return html`<section class="verdict-row" data-verdict=${verdictOf(story)}>
     <div>
       ${heading(question.text, statements)} ${reasons.map(remark)}
@@ -74,12 +78,16 @@ const heading = (subject, statements) =>
 /** @param {Story} count */
 const labelledPicture = (count) => html`${count.label ? html`<h3>${count.label}</h3>` : nothing}${countPicture(count)}`;
 
+/** @param {Story} story */
+const foldedPart = ({ statements, counts }) =>
+  html`<div class="unfolded">${only(statements, "threshold", "rounds").map(remark)} ${counts?.map(labelledPicture)}</div>`;
+
 /** It begins with what a phone has folded away. @param {Story} story */
 const questionFigures = (
   story,
-) => html`<section class="question-figures ${story.label || story.result.pairwise ? "" : "uncaptioned"}">
+) => html`<section class="question-figures ${story.label || story.result.pairwise || story.outcome.lists ? "" : "uncaptioned"}">
   <h2>${asWritten(story.question.text)}</h2>
   ${only(story.statements, "lead", "method").map(remark)}
-  <div class="unfolded">${only(story.statements, "threshold", "rounds").map(remark)} ${story.counts?.map(labelledPicture)}</div>
+  ${story.outcome.lists ? nothing : foldedPart(story)}
   ${allFigures(story)} ${roundsOf(story)}
 </section>`;

@@ -6,12 +6,13 @@ import { countsShares, countTitle } from "../../lib/statements/count.mjs";
 import { statementsOf } from "../../lib/statements/index.mjs";
 import { headline, only, without } from "../../lib/statements/model.mjs";
 import { candidatesOf, forUnit, percentBeside } from "../../lib/statements/names.mjs";
-import { decidingCounts, furtherCounts, signedCount } from "../../lib/statements/record.mjs";
+import { decidingCounts, decisionOf, furtherCounts, signedCount } from "../../lib/statements/record.mjs";
 import { asWritten, notice } from "../components.mjs";
 import { t } from "../i18n.mjs";
 import { worded } from "../rules.mjs";
 import { html, nothing, svg } from "../vendor/lit-html.js";
 import { duelsPicture, gradesPicture, votesPicture } from "./bars.mjs";
+import { listsPicture } from "./lists.mjs";
 import { changeLines } from "./rounds.mjs";
 import { contestedRounds, isRunoff, neededShare, shownThreshold, storyOf } from "./story.mjs";
 import { textOf, viewOf } from "./wording.mjs";
@@ -25,8 +26,8 @@ export function storiesOf(record) {
   const { annulled } = record;
   return record.questions.map((_, number) => {
     const statements = statementsOf(record, number);
-    const decision = record.decision?.[number];
     const signed = signedCount(record, number);
+    const decision = signed.outcome.lists ? decisionOf(record, number) : record.decision?.[number];
     const hasVacancy = record.basis?.[number]?.before_vacancy?.length > 0;
     const chartOf = ({ question, result, outcome, round }) => {
       const own = statements.filter((statement) => statement.round === round);
@@ -81,7 +82,7 @@ export const verdictOf = ({ annulled, decision, outcome }) => (annulled ? "annul
 export function resultCard(story, more = nothing) {
   const { statements } = story;
   return html`
-    <section class="result card" data-verdict=${verdictOf(story)}>
+    <section class="result card${story.outcome.lists ? " by-lists" : ""}" data-verdict=${verdictOf(story)}>
       <p class="asked">${asWritten(story.question.text)}</p>
       ${only(statements, "notice").map((statement) => html`<p class="corrects lines">${viewOf(statement)}</p>`)}
       <h2 class="winner"><span>${viewOf(headline(statements))}</span></h2>
@@ -91,13 +92,14 @@ export function resultCard(story, more = nothing) {
   `;
 }
 
-/** Without what the headline or the list of rounds says anyway. A ruling with its reason replaces the bare sentence. */
+/** Without what the headline, the picture or the list of rounds says anyway. A ruling with its reason replaces the bare sentence. */
 export function aboutDecision(statements) {
   const rulings = only(statements, "history").reverse();
   const withReason = (statement) =>
     (statement.topic === "decision" && rulings.find((ruling) => textOf(ruling).startsWith(textOf(statement)))) ||
     statement;
   const isRepeated = ({ key }) =>
+    key === "charts.lists.holders" ||
     (key === "decision.by_lot" && headline(statements).key.endsWith(".lot")) ||
     (key === "decision.rounds" && only(statements, "rounds").length > 0);
   const shown = without(statements, "verdict", "lead", "notice", "turnout", "trust").filter(
@@ -135,6 +137,7 @@ function stageOf(story) {
 function picture(story) {
   const { question, result, outcome, deciding } = story;
   if (!outcome.counted) return nothing;
+  if (outcome.lists) return listsPicture(story);
   if (result.grades) return gradesPicture(story);
   if (result.pairwise) return duelsPicture(story);
   const { isMotion } = traitsOf(question.method);

@@ -8,6 +8,9 @@ import { amount, conditionPhrases, seatSentences, thresholdSentences } from "../
 const QUALIFIERS = ["quorum_by", "quorum_of", "abstentions_of", "half_suffices"];
 const STRUCTURED = "conditions limits further_rounds terms seat_names points groups grades answers ratios".split(" ");
 
+/** The messages for the methods whose own message needs the number of choices. @type {Record<string, string>} */
+const BY_MARKING = { some: "rounds.rule.approval", votes: "rounds.rule.cumulative" };
+
 /** @param {Record<string, any>} rules @param {boolean} inMeeting @returns {string[]} */
 function majorityPhrases(rules, inMeeting) {
   /** @type {Record<string, any>[]} */
@@ -38,7 +41,8 @@ function rulePhrases(rule, rules, inMeeting) {
       quorum: `${rules.quorum_of === "members" ? "rule.quorum.members" : "motion.quorum"}.${by}`,
       ties: { open: "rule.ties", decide: "rule.ties.decide" }[String(value)] ?? "rounds.rule.lot",
       count_by: `motion.count_by.${value}`,
-      method: traitsOf(value).marking === "some" ? "rounds.rule.approval" : `method.${value}`,
+      method: BY_MARKING[traitsOf(value).marking ?? ""] ?? `method.${value}`,
+      per_candidate: "rule.per_candidate",
       replacement: `rule.replacement.${value}`,
       min_yes: "rule.min_yes",
       terms: "rule.terms",

@@ -1,5 +1,6 @@
 // A result as one picture to share: an SVG that stands alone, and the same as PNG.
 
+import { allVotes, byVotes, listPercent } from "../../lib/statements/lists.mjs";
 import { headline, only } from "../../lib/statements/model.mjs";
 import { branding } from "../branding.mjs";
 import { saveFile } from "../files.mjs";
@@ -22,7 +23,8 @@ export function resultImage({ title, story: whole, note }) {
   const story = { ...whole.counts.at(-1), statements: whole.statements };
   const heading = wrapped(textOf(headline(story.statements)), 44, 700);
   const asked = wrapped(`${title} · ${story.question.text}`, 26, 400);
-  const bars = lastBars(story);
+  const bars = story.outcome.lists ? listBars(story) : lastBars(story);
+  const most = story.outcome.lists ? allVotes(story) : story.deciding.whole;
   const remarks = only(story.statements, "reason", "warning", "heading", "caption", "total", "paper").map((statement) =>
     textOf(statement),
   );
@@ -35,11 +37,22 @@ export function resultImage({ title, story: whole, note }) {
     <rect width=${WIDTH} height=${height} fill="#ffffff" /><rect width=${WIDTH} height="12" fill=${branding.colour || COLOURS.accent} />
     ${asked.map((line, at) => text(line, MARGIN + 14 + 40 * at, { size: 26, fill: COLOURS.soft }))}
     ${heading.map((line, at) => text(line, MARGIN + 40 * asked.length + 30 + 58 * at, { size: 44, weight: 700 }))}
-    ${bars.map((bar, at) => barLine(bar, top + 76 * at, story.deciding.whole || 1))}
+    ${bars.map((bar, at) => barLine(bar, top + 76 * at, most || 1))}
     ${foot.map((line, at) => text(line, height - 4 - 30 * (foot.length - at), { size: 22, fill: COLOURS.soft }))}
   `,
   );
 }
+
+/** Returns a bar for each of the largest lists. The heading has their seats. */
+const listBars = (story) =>
+  byVotes(story)
+    .slice(0, MOST_BARS)
+    .map((entry) => ({
+      name: story.names[entry.option],
+      votes: entry.votes,
+      label: `${figure(entry.votes, 9)} · ${perCent(listPercent(story, entry))}`,
+      won: false,
+    }));
 
 /** The round that decided; with grades, everybody's votes for their majority grade or a better one. */
 function lastBars({

@@ -2,7 +2,7 @@
 
 import { conditionsOf, isOnMainCount, readShare } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
-import { percentBeside } from "../../lib/statements/names.mjs";
+import { candidatesOf, percentBeside } from "../../lib/statements/names.mjs";
 
 /**
  * @typedef {{option: number, name: string, votes: number, had: number, percent: number | null, fate: string}} Bar
@@ -40,7 +40,7 @@ export const isRunoff = ({ method }) => traitsOf(method).transfers;
 export function storyOf(question, counted, outcome, other = "") {
   const result = counted.decimals ? withPoint(counted) : counted;
   const digits = Math.max(2, result.decimals ?? 0);
-  const names = [...question.options, ...(question.declared ?? []), ...(result.write_ins ? [other] : [])];
+  const names = [...candidatesOf(question), ...(result.write_ins ? [other] : [])];
   const collected = [question.rules?.drop_in_round_1, result.write_ins ? names.length - 1 : undefined];
   const rounds = result.rounds.map((entry, at) => ({
     ...roundOf(question, names, result.rounds, outcome, at),

@@ -1,7 +1,7 @@
 // @ts-check
 // Turnout over time.
 
-import { percent } from "../../lib/counting/outcome.mjs";
+import { percent } from "../../lib/counting/percent.mjs";
 import { locale, t } from "../i18n.mjs";
 import { html, nothing } from "../vendor/lit-html.js";
 import { figure, perCent } from "./words.mjs";

@@ -17,7 +17,7 @@ export function verdictsView(record) {
 
 /** Tells the room that a tie for a seat can also be settled by voting again. @param {import("./story.mjs").Story} story */
 function withBothWays(story) {
-  if (!story.decision?.open_seats) return story;
+  if (!story.decision?.open_seats || story.decision.lists) return story;
   const statements = story.statements.map((statement) =>
     statement.key === "decision.next.ruling" ? { ...statement, key: "decision.next.tie" } : statement,
   );

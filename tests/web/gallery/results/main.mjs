@@ -43,6 +43,28 @@ const GRADED = [
   [[4, 1, 2, 0, 1], 12],
 ];
 
+const LISTS = [
+  { name: "Harbour", candidates: ["Ines Vidal", "Jan Novak", "Kai Berg", "Lea Roth", "Mio Tanaka", "Noor Aziz"] },
+  { name: "Meadow", candidates: ["Olu Ade", "Pia Lund"] },
+  { name: "Old Town Students", candidates: ["Quim Serra", "Rosa Marin", "Sami Koski"] },
+  { name: "Night Owls", candidates: ["Tomas Rey"] },
+];
+const byLists = (method, text, rules, votes = 1) =>
+  question(
+    method,
+    text,
+    { lists: LISTS, exhausted: "vacant", threshold: ">=1/20", ...rules },
+    { options: LISTS.flatMap(({ candidates }) => candidates), max_choices: votes },
+  );
+const HEAPED = [
+  [[1, 1, 2], 61],
+  [[0, 3, 4], 58],
+  [[6, 6, 7], 97],
+  [[8, 9, 9], 55],
+  [[11], 29],
+];
+const listVotes = (...votes) => votes.map((count, list) => [[12 + list], count]);
+
 /** @type {[any, any][]} */
 const CASES = [
   [question("plurality", "Who shall chair?", {}), MARKS],
@@ -78,14 +100,22 @@ const CASES = [
       [[2], 2],
     ],
   ],
+  [byLists("open_list", "Student parliament", { seats: 11, formula: "sainte_lague" }, 3), HEAPED],
+  [byLists("closed_list", "Works council", { seats: 7, formula: "largest_remainder" }), listVotes(131, 58, 77, 9)],
+  [
+    byLists("closed_list", "A tie between lists", { seats: 4, formula: "dhondt", ties: "decide" }),
+    listVotes(60, 20, 25),
+  ],
+  [question("cumulative", "Three votes each", { seats: 3 }, { max_choices: 3 }), HEAPED.slice(0, 2)],
 ];
 
-const LOT = [1, 0, 2, 3, 4, 5];
+const LOT = [1, 0, ...Array.from({ length: 14 }, (_, place) => place + 2)];
 const counted = CASES.map(([asked, ballots]) => {
   const { options, write_ins: writeIns } = asked;
   const own = {
     ...asked,
     writeIns,
+    maxChoices: asked.max_choices,
     candidates: writeIns ? [...options, ""] : options,
     other: writeIns ? options.length : null,
   };
