@@ -12,8 +12,6 @@ from operator import itemgetter
 from pathlib import Path
 from typing import NamedTuple
 
-from msgspec import structs
-
 from ...lists import sheet, workbook
 from ...lists.weights import MARKS, WeightColumn, is_doubtful, mark_of
 from ...voting.counting import METHODS
@@ -62,8 +60,9 @@ def read_paper_file(
     numbers = {question.candidates[number]: number for number in markable(question)}
     names = [*numbers, *question.declared, *(written if question.write_ins else ())]
     words = [word for word in (BLANK, SPOILT) if look(word) not in map(look, [*names, *question.grades])]
-    is_ranked = not traits_of(question.method).ticks
-    hints, form = Hints((), [*names, *words], is_ranked=is_ranked), METHODS[question.method].form
+    traits = traits_of(question.method)
+    hints = Hints((), [*names, *words], is_ranked=not traits.ticks, repeats_marks=traits.repeats_marks)
+    form = METHODS[question.method].form
     try:
         if table := _table(path, charset, names):
             found, owners, without_answer = _read_table(table, question, hints, words, weights)
@@ -138,15 +137,12 @@ def _read_table(
     options = set(map(look, hints.options))
     places = [at for at, heading in enumerate(table.sheet.headings) if look(labels.in_grid(heading)[1]) in options]
     marked, without_answer = [], list[tuple[int, Marks | None, int]]()
-    repeats_marks = traits_of(question.method).repeats_marks
-    has_numbers = False
     for row in rows:
         cells = {look(row.cell(at)) for at in places if row.cell(at)} if table.is_grid and not row.is_hidden else set()
         if not (word := next((word for word in words if word in cells), "")):
             if not hints.is_ranked and (strange := [cell for cell in sorted(cells) if not _is_mark(cell)]):
-                mark = "the number of votes" if repeats_marks else "x"
+                mark = "the number of votes" if hints.repeats_marks else "x"
                 raise BallotFileError(row.line, f"{strange[0]!r} is no mark: write {mark}, or {SPOILT} or {BLANK}")
-            has_numbers |= any(cell not in ("0", "1") and labels.rank_in(cell) is not None for cell in cells)
             marked.append(row)
         elif len(cells) > 1:
             raise BallotFileError(row.line, f"a ballot that is {word} has no other marks")
@@ -156,25 +152,7 @@ def _read_table(
     if without_answer and not marked:
         return BallotFile("", [], 0), owners, without_answer
     rest, form = replace(table.sheet, rows=iter(marked)), METHODS[question.method].form
-    hints = replace(hints, columns=table.ballot)
-    if repeats_marks and has_numbers:
-        return _read_votes(rest, places, hints), owners, without_answer
-    return read_table(rest, form, question.grades, hints), owners, without_answer
-
-
-def _read_votes(table: sheet.Sheet, places: Sequence[int], hints: Hints) -> BallotFile:
-    """Reads a grid with numbers of votes in these columns, as one mark for each vote. An x is one vote."""
-
-    def with_numbers(row: sheet.Row) -> sheet.Row:
-        cells = ["1" if at in places and cell.casefold() == "x" else cell for at, cell in enumerate(row.cells)]
-        return structs.replace(row, cells=cells)
-
-    ballots = read_table(replace(table, rows=map(with_numbers, table.rows)), Form.POINTS, (), hints)
-    ballots.given = [
-        (tuple(option for option, votes in enumerate(numbers) for _ in range(votes)), count, line)
-        for numbers, count, line in ballots.given
-    ]
-    return ballots
+    return read_table(rest, form, question.grades, replace(hints, columns=table.ballot)), owners, without_answer
 
 
 def _is_mark(cell: str) -> bool:

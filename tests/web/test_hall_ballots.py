@@ -5,6 +5,7 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
 from tests.stories.people import press, says
+from tests.support.waiting import PATIENCE_S
 from tests.web.test_desk_and_phones import ids_of
 from tests.web.test_meeting import arrive, called, look, motion, sign_in
 
@@ -66,3 +67,33 @@ async def test_a_phone_explains_proxies_beforehand_and_then_has_a_holders_answer
         await phone.tap("#question-0 label >> nth=0")
         await phone.tap("text=Review")
         await says(phone, "will see how you voted")
+
+
+async def test_hands_for_lists_and_several_votes_are_entered_by_name(town, console):
+    lists = [{"name": "Harbour", "candidates": ["Bo", "Ada"]}, {"name": "Meadow", "candidates": ["Cy"]}]
+    rules = {"lists": lists, "formula": "dhondt", "exhausted": "vacant"}
+    chair, meeting = await called(town, "otto@lists.example,Otto", scheme="open")
+    council = await chair.add_vote(
+        motion("Council", **BOARD | {"method": "closed_list", "max_choices": 1, "rules": rules})
+    )
+    board = await chair.add_vote(motion("Board", **BOARD | {"method": "cumulative", "max_choices": 3}))
+    await chair.begin()
+    await chair.mark((await ids_of(town, chair))["Otto"], present=True)
+    await town.organiser.open(council)
+    async with console.at(meeting) as sue:
+        page = sue.page
+        await page.get_by_role("group", name="Otto").get_by_role("radio", name="Meadow").check()
+        await says(page, "Voted: 1 of 1")
+        await press(page, "Close the vote")
+        await town.organiser.wait_for(council, ["tallied"], PATIENCE_S)
+        await town.organiser.open(board)
+        await page.get_by_role("group", name="Otto").get_by_role("checkbox").check()
+        await says(page, "Voted: 1 of 1")
+        await press(page, "Close the vote")
+        await page.locator(".pile").get_by_label("Bo", exact=True).fill("2")
+        await page.locator(".pile").get_by_label("Ada", exact=True).fill("1")
+        await look(page, "hand-votes")
+        await press(page, "Record the hands")
+        await town.organiser.wait_for(board, ["tallied"], PATIENCE_S)
+    answers = [(await town.organiser.named_votes(vote))[0]["answers"] for vote in (council, board)]
+    assert answers == [[[4]], [[0, 1, 1]]]

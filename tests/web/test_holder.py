@@ -209,3 +209,17 @@ async def test_at_a_show_of_hands_the_phone_gives_the_totals_to_announce(pages, 
             await expect(phone.locator(".hand-totals")).to_contain_text(words, use_inner_text=True)
         await look(phone, f"holder-hands-{scheme}")
     await assembly.annul(vote)
+
+
+async def test_a_holder_gives_several_votes_to_one_person_on_her_directed_ballots(pages):
+    rules = {"lists": [{"name": "Harbour", "candidates": ["Jo", "Ida"]}], "formula": "dhondt", "exhausted": "vacant"}
+    council = CHAIR | {"method": "open_list", "max_choices": 3, "rules": rules}
+    assembly, vote, _ = await directed(pages.town, ["yes", "no"], questions=(ROOF, council))
+    async with phone_of(pages, assembly) as phone:
+        await assembly.open(vote)
+        await phone.get_by_role("spinbutton", name="Jo").fill("2")
+        await phone.get_by_role("button", name="One more vote for Ida").tap()
+        await look(phone, "holder-lists")
+        await press(phone, "Cast these ballots (2)")
+        await expect(phone.locator(".whose")).to_contain_text("Your own vote")
+    assert await totals(assembly, vote) == [[1, 1], [2, 4]]

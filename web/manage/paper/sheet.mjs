@@ -94,7 +94,7 @@ function listLines({ method, rules = {} }, box, label) {
   const isClosed = traitsOf(method).marking === "list";
   /** @param {string} name @param {number} place */
   const person = (name, place) =>
-    html`<li>${isClosed ? html`<span class="position">${place + 1}.</span>` : box}<span>${label(name)}</span></li>`;
+    html`<li>${isClosed ? html`<span class="list-place">${place + 1}.</span>` : box}<span>${label(name)}</span></li>`;
   const lists = listsOf({ rules }).map(
     ({ name, candidates }) => html`<div>
       <h3>${isClosed || rules.list_votes ? box : nothing}${asWritten(name)}</h3><ul>${candidates.map(person)}</ul></div>`,
