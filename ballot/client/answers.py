@@ -102,8 +102,7 @@ def _lists(question: Question) -> Iterator[str]:
         yield f"{number(mark)} {question.candidates[mark]}:"
         for person in people:
             yield f"{number(person)}   {question.options[person]}"
-            if question.about:
-                about = question.about[person]
+            for about in question.about[person : person + 1]:
                 yield from (f"         {line}" for line in (*about.text.splitlines(), about.link) if line)
 
 

@@ -117,9 +117,12 @@ export function written(question, marks, name, normalForm) {
   return isFull || isTooLong || !wanted ? null : toggled(question, marks, name.trim());
 }
 
-/** Returns the name of a candidate, or of a list: lists are numbered after the options. */
-export const nameOf = ({ options, rules }, mark) =>
-  typeof mark === "string" ? mark : (options[mark] ?? rules?.lists?.[mark - options.length]?.name);
+/**
+ * Returns the name of a candidate, or of a list: lists are numbered after the options.
+ * @param {{options: string[], rules?: any}} question @param {number | string} mark @returns {string}
+ */
+export const nameOf = ({ options, rules = {} }, mark) =>
+  typeof mark === "string" ? mark : (options[mark] ?? rules.lists?.[mark - options.length]?.name);
 
 /** Returns each mark once, with the number of its votes. @template T @param {T[]} chosen @returns {[T, number][]} */
 export const tallied = (chosen) =>
