@@ -1,6 +1,5 @@
 """`ballot replay count`: counts a file of ballots outside any election, to compare with other software."""
 
-import dataclasses
 import json
 from collections import Counter
 from collections.abc import Sequence, Set
@@ -120,12 +119,11 @@ def count_command(
             raise click.UsageError("a JSON download has its own rules: it takes only --without and --json")
         _count_download(file, encoding, declining, as_json=as_json)
         return
-    if method is None:
-        raise click.UsageError(f"Missing option '--method'. Choose from: {', '.join(METHODS)}")
-    if traits_of(method).has_lists:
-        raise click.UsageError(LISTS_NEED_JSON)
-    options = options or (ANSWERS if traits_of(method).is_motion else ())
-    hints = _hints(method, Hints(columns, options, sheet, is_highest_best=highest_is_best), rules or rules_file or seed)
+    method = _method_for_table(method)
+    traits = traits_of(method)
+    options = options or (ANSWERS if traits.is_motion else ())
+    keeps_withdrawn = bool(rules or rules_file or seed)
+    hints = Hints(columns, options, sheet, not traits.ticks, highest_is_best, keeps_withdrawn, traits.repeats_marks)
     try:
         contest = read_ballot_file(file, METHODS[method].form, grades, encoding, hints)
         if traits_of(method).is_motion:
@@ -145,12 +143,13 @@ def count_command(
     _report([counted], decide_election([counted], rulings)[0], contest.notes, as_json=as_json)
 
 
-def _hints(method: str, given: Hints, rules_or_lot: object) -> Hints:
-    """Adds what follows from the method to what the person said about the file."""
-    traits = traits_of(method)
-    return dataclasses.replace(
-        given, is_ranked=not traits.ticks, repeats_marks=traits.repeats_marks, keeps_withdrawn=bool(rules_or_lot)
-    )
+def _method_for_table(method: str | None) -> str:
+    """Checks that a method is named, and that it can count a file without rules. Raises click.UsageError."""
+    if method is None:
+        raise click.UsageError(f"Missing option '--method'. Choose from: {', '.join(METHODS)}")
+    if traits_of(method).has_lists:
+        raise click.UsageError(LISTS_NEED_JSON)
+    return method
 
 
 def _count_download(path: Path, encoding: str, declining: Sequence[str], *, as_json: bool) -> None:
