@@ -68,3 +68,18 @@ async def test_who_did_what_names_the_organiser_of_each_withdrawal_and_paper_ste
         ("PaperBallotsEntered", True),
         ("PaperBallotsConfirmed", False),
     ]
+
+
+async def test_repeated_marks_are_summed_and_counted(club: Club):
+    board = {"text": "Board", "method": "cumulative", "options": ["Ada", "Bo"], "max_choices": 3}
+    await club.drafts("heaped", paper=True, questions=[board])
+    await club.run(*club.act("codes make", "members.csv", "--way", "code"))
+    await club.run(*club.act("open", "--yes"))
+    await club.run(*club.act("paper voted", "007", "9"))
+    await club.run(*club.act("close", "--yes"))
+    (club.folder / "ballots.csv").write_text("count,Bo,Ada\n1,1,2\n1,,3\n")
+    await club.run(*club.act("paper ballots", "ballots.csv", "--yes"))
+    assert "5  Ada" in club.told and "1  Bo" in club.told
+    await club.town.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
+    [count] = (await club.town.organiser.results(unb64(club.id)))["tally"]["questions"]
+    assert count["rounds"][0]["votes"] == {"0": 5, "1": 1}
