@@ -138,9 +138,14 @@ def count_command(
         rulings = [Ruling(0, "declined", [find_candidate([question], name).name]) for name in declining]
     except (BallotFileError, DefinitionError, UnknownCandidate, OSError) as error:
         raise click.ClickException(str(error)) from error
-    if contest.has_no_opinion and question.rules.get("unranked") != "no_opinion":
-        contest.notes.append(NO_OPINION_IS_LAST if traits_of(method).family == "pairs" else NO_OPINION_IS_UNRANKED)
-    _report([counted], decide_election([counted], rulings)[0], contest.notes, as_json=as_json)
+    _report([counted], decide_election([counted], rulings)[0], _notes(contest, question), as_json=as_json)
+
+
+def _notes(file: BallotFile, question: Question) -> list[str]:
+    """Returns what the reader should know of how the file was read."""
+    if not file.has_no_opinion or question.rules.get("unranked") == "no_opinion":
+        return file.notes
+    return [*file.notes, NO_OPINION_IS_LAST if traits_of(question.method).family == "pairs" else NO_OPINION_IS_UNRANKED]
 
 
 def _method_for_table(method: str | None) -> str:
