@@ -10,6 +10,7 @@ import { resultView } from "../ui/charts.mjs";
 import { asWritten, notice, progress, table } from "../ui/components.mjs";
 import { annulment, correctionList } from "../ui/corrections.mjs";
 import { locale, moment, t } from "../ui/i18n.mjs";
+import { listsView } from "../ui/lists.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { NamedVotes, namedHeading } from "../ui/named-votes.mjs";
 import { html, nothing, openPage } from "../ui/page.mjs";
@@ -220,9 +221,8 @@ function questions({ questions: asked, withdrawn, statements = [], one_office: o
   };
   const candidates = (question, number) => {
     const lines = worded(question).options.map(option(question, number));
-    const list = ({ name, candidates: people }) => html`<h4>${asWritten(name)}</h4>
-      <ul class="options">${people.map((person) => lines[question.options.indexOf(person)])}</ul>`;
-    return question.rules?.lists?.map(list) ?? html`<ul class="options">${lines}</ul>`;
+    if (question.rules?.lists) return listsView(question, (name) => lines[question.options.indexOf(name)]);
+    return html`<ul class="options">${lines}</ul>`;
   };
   const one = (question, number) => html`
     <section class="card"><h3>${asWritten(question.text)}</h3>${fullText(question.full_text)}<p class="hint">${methodSentence(question, Boolean(meeting))}</p>
