@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 
+from ..counting.list_rules import lists_of
 from ..counting.party_lists import list_numbers, ranking_in
 from .contest import Contest
 from .decision_types import Decision, DecisionVerdict, ListSeats, OpenTie, PassedOver, Ruling, Seat, Unfilled
@@ -10,9 +11,10 @@ from .other_offices import OtherOffices, Prospects
 
 @dataclass(eq=False)
 class _List:
-    """A list with its `seats`, and the `people` who still stand, in the order in which they take them."""
+    """A list with its `seats`. Of its `members`, the `people` still stand, in the order in which they take them."""
 
     name: str
+    members: frozenset[str]
     seats: int
     people: list[str]
     predecessors: dict[str, str] = field(default_factory=dict)
@@ -42,9 +44,14 @@ class ListOffice:
         self._has_quorum = contest.binding_result.get("verdict") != "no_quorum"
         self._passed_over: list[PassedOver] = []
         self._lists = [
-            _List(name, entry["seats"] if self._has_quorum else 0, [question.options[person] for person in people])
-            for name, entry, people in zip(
-                question.list_names, contest.result["lists"], ranking_in(question, contest.result), strict=True
+            _List(
+                name=entry.name,
+                members=frozenset(entry.candidates),
+                seats=count["seats"] if self._has_quorum else 0,
+                people=[question.options[person] for person in people],
+            )
+            for entry, count, people in zip(
+                lists_of(question), contest.result["lists"], ranking_in(question, contest.result), strict=True
             )
         ]
         self._order = [[name] for entry in self._lists for name in entry.people]
@@ -90,11 +97,15 @@ class ListOffice:
         self._narrow_tie([entry for entry in self._tied if entry.next_in_line])
 
     def decide_tie(self, ruling: Ruling) -> None:
-        """Puts the chosen people's lists ahead. It has no effect unless the ruling names exactly those who are tied."""
-        if not ((tie := self._tie) and ruling.decides(tie)):
-            return
-        ahead = [entry for entry in self._tied if entry.next_in_line[0] in ruling.chosen]
+        """Puts the chosen people's lists ahead. It has no effect unless the ruling is between exactly the tied lists.
+
+        Each person stands for their list, so the ruling still holds if an earlier departure is taken back.
+        """
+        ahead = [entry for entry in self._tied if not entry.members.isdisjoint(ruling.chosen)]
         behind = [entry for entry in self._tied if entry not in ahead]
+        named = [entry for entry in self._lists if not entry.members.isdisjoint(ruling.candidates)]
+        if named != self._tied or not (ahead and behind):
+            return
         self._narrow_tie(ahead)
         if not self._tied and self._unassigned:
             self._narrow_tie(behind)

@@ -17,7 +17,7 @@ from ballot.voting.seating.decision_types import ListSeats, Ruling, Unfilled
 from tests.support import decision_properties, node
 from tests.support.decision_properties import leavers, seated
 from tests.support.decisions import contest, holders, ruling
-from tests.support.histories import random_list_history, withdrawn
+from tests.support.histories import History, random_list_history, withdrawn
 from tests.support.party_lists import list_question
 
 
@@ -64,6 +64,13 @@ def test_a_ruling_decides_between_each_tied_lists_next_person(rulings, elected, 
     decision = closed("AB C D", [5, 5, 5], *rulings, seats=2, ties="decide")
     assert (holders(decision), "".join(decision.tie.candidates if decision.tie else "")) == (elected, tied)
     assert sum(entry.seats for entry in decision.lists) == len(elected) and not decision.by_lot
+
+
+def test_a_ruling_on_a_tie_stands_when_an_earlier_departure_is_taken_back():
+    mistake = ruling("declined", "A")
+    casting_vote = ruling("tie", "CD", "D")
+    assert holders(closed("ABC D", [10, 5], mistake, casting_vote, seats=2, ties="decide")) == "BD"
+    assert holders(closed("ABC D", [10, 5], casting_vote, seats=2, ties="decide")) == "AD"
 
 
 def test_a_tie_between_lists_that_have_nobody_left_needs_no_ruling():
@@ -145,6 +152,21 @@ def test_rulings_settle_every_tie_and_fill_its_seats():
             assert not misfit(steps[-1], decision)
             [decision] = decide_election(history.contests, steps)
         assert len(decision.seats) == expected
+
+
+def test_taking_a_departure_back_leaves_a_decided_tie_decided_unless_its_list_had_run_out():
+    replays = []
+    for history in histories():
+        [counted] = history.contests
+        [decision] = history.states[-1]
+        if not decision.tie and all(len(entry.holders + entry.reserves) > entry.seats for entry in decision.lists):
+            steps = [step for step in history.steps if step.kind == "tie"]
+            replays.append(replay := History(history.seed, history.edition, [counted], one_office=False))
+            for step in steps:
+                replay.add(step)
+            assert [entry.seats for entry in replay.states[-1][0].lists] == [entry.seats for entry in decision.lists]
+    assert any(replay.steps for replay in replays)
+    decision_properties.compare_with_browser(replays)
 
 
 def test_everybody_holds_a_seat_of_their_own_list():

@@ -4,7 +4,7 @@
 import { listNumbers, listsOf } from "../counting/list-rules.mjs";
 import { seatsOf, sum } from "../counting/method.mjs";
 import { rankedMembers } from "../counting/party-lists.mjs";
-import { decides, decisionWith } from "./decision-types.mjs";
+import { decisionWith } from "./decision-types.mjs";
 import { setKey } from "./ties.mjs";
 
 /**
@@ -12,14 +12,16 @@ import { setKey } from "./ties.mjs";
  * @import { Contest } from "./contest.mjs"
  * @import { Decision, PassedOver, Ruling } from "./decision-types.mjs"
  * @import { Prospects } from "./other-offices.mjs"
- * @typedef {{name: string, seats: number, people: string[], predecessors: Map<string, string>}} List Its `people` still
- *   stand, in the order in which they take its seats.
+ * @typedef {{name: string, members: string[], seats: number, people: string[], predecessors: Map<string, string>}} List
+ *   Of its `members`, the `people` still stand, in the order in which they take its seats.
  */
 
 /** @param {List} list */
 const holdersOf = ({ people, seats }) => people.slice(0, seats);
 /** @param {List} list */
 const nextInLine = ({ people, seats }) => people.slice(seats);
+/** @param {List} list @param {string[]} names */
+const hasAnyOf = ({ members }, names) => names.some((name) => members.includes(name));
 
 /** It has the methods of an `ElectedOffice`. Lists have no further round, and know nothing of other offices. */
 export class ListOffice {
@@ -51,8 +53,9 @@ export class ListOffice {
     this.#hasQuorum = bindingResult.verdict !== "no_quorum";
     const { lists, rounds, withdrawn } = this.#result;
     const ranking = rankedMembers(question, rounds[0].votes, withdrawn?.options);
-    this.#lists = listsOf(question).map(({ name }, at) => ({
+    this.#lists = listsOf(question).map(({ name, candidates }, at) => ({
       name,
+      members: candidates,
       seats: this.#hasQuorum ? lists[at].seats : 0,
       people: ranking[at].map((person) => question.options[person]),
       predecessors: new Map(),
@@ -104,12 +107,16 @@ export class ListOffice {
     this.#narrowTie(this.#tied.filter((tied) => nextInLine(tied).length));
   }
 
-  /** Puts the chosen people's lists ahead. It has no effect unless it names exactly those who are tied. @param {Ruling} ruling */
-  decideTie(ruling) {
-    const tie = this.#tie;
-    if (!tie || !decides(ruling, tie)) return;
-    const ahead = this.#tied.filter((list) => ruling.chosen.includes(nextInLine(list)[0]));
+  /**
+   * Puts the chosen people's lists ahead. It has no effect unless the ruling is between exactly the tied lists. Each
+   * person stands for their list, so the ruling still holds if an earlier departure is taken back.
+   * @param {Ruling} ruling
+   */
+  decideTie({ candidates, chosen }) {
+    const ahead = this.#tied.filter((list) => hasAnyOf(list, chosen));
     const behind = this.#tied.filter((list) => !ahead.includes(list));
+    const namesTheTied = this.#lists.every((list) => hasAnyOf(list, candidates) === this.#tied.includes(list));
+    if (!namesTheTied || !ahead.length || !behind.length) return;
     this.#narrowTie(ahead);
     if (!this.#tied.length && this.#unassigned) this.#narrowTie(behind);
   }
