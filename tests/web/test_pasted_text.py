@@ -41,6 +41,7 @@ def test_the_servers_take_every_tidied_character_but_for_private_ones():
 
 def test_the_marks_of_a_list_are_no_part_of_a_candidates_name():
     marked = ["- Eva\n- Max", "•Eva\r\n•\tMax\n", "1. Eva\n2. Max", "(1) Eva\n(2) Max", "a) Eva\nb) Max", "* Eva\nMax"]
+    marked += ["> - Eva\n>\n> - Max", ">> Eva\n> > Max", "> 1. Eva\n> 2. Max", "1\tEva\n2\tMax"]
     clubs = ["1. FC Köln", "1. FC Union"]
     found = results("lists/items.mjs", "pastedOptions", [*marked, "\n".join(clubs), "-5 %\n+5 %"])
     assert found == [["Eva", "Max"]] * len(marked) + [clubs, ["-5 %", "+5 %"]]
@@ -54,6 +55,10 @@ def test_pasted_options_keep_their_dates_hours_and_signs():
         "+ 5 %\n- 3 %",
         "+ 5 €\n+ 10 €",
         "- 3 days\nNo change",
+        "> 5 years\n> 10 years",
+        "> 2.5 %\n> 7.5 %",
+        "> half\nAll",
+        "2026\tMay\n2027\tJune",
     ]
     assert results("lists/items.mjs", "pastedOptions", kept) == [text.splitlines() for text in kept]
     listed = ["- 12. Mai\n- 9 - 10 am", "1. 12. Mai\n2. 9 - 10 am"]

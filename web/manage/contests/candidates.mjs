@@ -102,6 +102,17 @@ export function addLineLink(form, { lines, list }) {
   return linkButton(t("options.more"), () => insert(form, lines.at(-1), [""], list));
 }
 
+/**
+ * Puts names after a line, and the first of them into it if it is empty.
+ * @param {ContestForm} form @param {Candidate | undefined} line @param {string[]} names @param {CandidateList} [list]
+ */
+export function addNames(form, line, names, list) {
+  const isEmpty = line && !line.name.trim();
+  if (isEmpty) changeCandidate(form, line, { name: names[0] });
+  const others = isEmpty ? names.slice(1) : names;
+  if (others.length) insert(form, line, others, list);
+}
+
 /** Whoever the rules put into a further round leaves it only by withdrawing. @param {ContestForm} form @param {Candidate} candidate */
 function hasAdvanced({ contest, saved }, { name, earlier_name: earlier }) {
   if (!earlier || kindOf(contest) !== "people") return false;
@@ -181,8 +192,7 @@ function nameField(form, { lines }, candidate) {
     const names = pastedOptions(event.clipboardData?.getData("text") ?? "");
     if (names.length < 2) return;
     event.preventDefault();
-    if (!candidate.name.trim()) changeCandidate(form, candidate, { name: names.shift() });
-    insert(form, candidate, names);
+    addNames(form, candidate, names);
   };
   /** @param {Event} event */
   const type = (event) => {

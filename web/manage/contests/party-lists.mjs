@@ -1,11 +1,12 @@
 // @ts-check
 // The candidates of an election by lists: each list has a name and a table of its own.
 
+import { pastedLines, pastedOptions } from "../../lists/items.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { addLineLink, tableView } from "./candidates.mjs";
+import { addLineLink, addNames, tableView } from "./candidates.mjs";
 import { linesOn, listsOf, newCandidate, unlisted } from "./contest.mjs";
 import { newPart, numbers, spliced } from "./form.mjs";
 
@@ -66,10 +67,18 @@ function listCard(form, list, place) {
     placeFields: (/** @type {Candidate} */ line) => placeFields(form, line),
   };
   const rename = (/** @type {string} */ typed) => form.onChange(() => (list.name = typed));
+  /** Takes the first line of a whole list as its name. @param {ClipboardEvent} event */
+  const pasteList = (event) => {
+    const [heading, ...people] = pastedLines(event.clipboardData?.getData("text") ?? "");
+    if (!people.length) return;
+    event.preventDefault();
+    rename(heading.replace(/\s*:$/, ""));
+    addNames(form, table.lines.at(-1), pastedOptions(people.join("\n")), list);
+  };
   /** @param {string} key @param {() => void} onClick */
   const tool = (key, onClick) => linkButton(t(key), onClick, { name: `${t(key)}: ${name}` });
   return html`<fieldset class="list-card"><legend>${t("lists.number", { number: place + 1 })}</legend>
-    ${form.field(`list${place}`, t("lists.name"), list.name, rename, { maxlength: 200 })}
+    <div @paste=${pasteList}>${form.field(`list${place}`, t("lists.name"), list.name, rename, { maxlength: 200 })}</div>
     <p class="label">${t("lists.people")}</p>${tableView(form, table)}
     <div class="list-card-tools">${addLineLink(form, table)}
       ${place > 0 ? tool("lists.up", () => moveListUp(form, place)) : nothing}
