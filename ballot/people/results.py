@@ -144,9 +144,14 @@ def _rows(record: ResultRecord, number: int) -> Iterator[dict[str, object]]:
     count, seats = record.signed_count(number), [] if record.annulled else record.decision_of(number).seats
     count_stands = {seat.name for seat in seats} == set(count.winners) and not count.outcome.lists
     for seat in () if count_stands else seats:
-        yield {"option": seat.name, "elected": "yes", "note": seat.term}
+        yield {"option": seat.name, "elected": "yes", "note": seat.term or _list_names(count.question).get(seat.name)}
     yield from _list_rows(count, [] if record.annulled else record.decision_of(number).lists or [])
     yield from _count_rows(count, count_stands=count_stands)
+
+
+def _list_names(question: Question) -> dict[str, str]:
+    """Returns the name of each person's list."""
+    return {name: entry.name for entry in lists_of(question) for name in entry.candidates}
 
 
 def _list_rows(count: DecidingCount, lists: list[ListSeats]) -> Iterator[dict[str, object]]:
@@ -170,12 +175,11 @@ def _count_rows(count: DecidingCount, *, count_stands: bool) -> Iterator[dict[st
     outcome = count.outcome
     names = question.candidates
     decimals = outcome.decimals
+    remarks = _list_names(question) | dict.fromkeys(question.list_names, "For the list itself")
     for stage, entry in zip(outcome.rounds, result["rounds"], strict=True):
         # The votes of closed lists have their own rows already.
         for line in () if traits_of(question.method).marking == "list" else stage.standing:
-            remark = (
-                "For the list itself" if names[line.option] in question.list_names else _grade(question, stage.round)
-            )
+            remark = remarks.get(names[line.option]) or _grade(question, stage.round)
             yield {
                 "round": stage.round,
                 "option": names[line.option],

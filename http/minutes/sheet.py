@@ -100,7 +100,8 @@ class MinutesSheet(VoteWriter):
         rows = list(undecided)
         for label, subject, vote, number in questions:
             decided, *more = [*self.verdict(vote, number), *self._caveats(vote, number)]
-            verdict = "\n".join(filter(None, [decided, " ".join(more)]))
+            has_lists = any(question.list_names for question in vote.results.questions[number : number + 1])
+            verdict = "\n".join(filter(None, [decided, ("\n" if has_lists else " ").join(more)]))
             rows.append([label, "\n".join([subject, *self.notices(vote, number)]), verdict])
         for seats in self.unopposed():
             label = self.numbers.get(seats.decision.rounds[0].election, str(len(rows) + 1))

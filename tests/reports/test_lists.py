@@ -64,6 +64,8 @@ def test_each_list_has_its_seats_holders_and_reserves_and_a_successor_comes_from
     [
         (closed("AB CD", [4, 2], seats=2, larger_first=True), "The greater number of votes decided for list AB."),
         (closed("A CD", [4, 2], seats=2), "list A and list CD had equal claims to a seat. No candidate was left"),
+        (closed("A B", [20, 2], threshold="1/10"), "Threshold: at least 10% of all votes. Not reached by list B."),
+        (closed("A B", [20, 2], threshold=">1/3"), "Threshold: more than 1/3 of all votes."),
         (closed("A B", [2, 2]), "list A and list B were tied. The lot fell to list"),
         (closed("A B", [2, 2], ties="decide"), "Not decided yet between list A and list B (seats: 1)."),
         (closed("A B", [2, 2], [ruling("tie", "AB", "B")], ties="decide"), "and list B was decided for list B."),
@@ -90,6 +92,13 @@ def test_the_votes_of_somebody_who_withdrew_are_in_the_table_of_her_list():
     assert "Withdrawn: A. Votes for those who withdrew still count for their list." in told(record)
     _, _, people, _ = report_of(record).tables()
     assert (people.rows, people.total, people.marks[0].text) == ([["A", "4"], ["B", "1"]], ["Total", "5"], "withdrew")
+
+
+def test_a_seat_that_the_order_of_an_open_list_gave_is_named():
+    counted = contest(list_question("open_list", "CBA", 3, seats=2), [((0, 0, 1), 1), ((2,), 1)])
+    assert "C has as many votes as B, but stands higher on “list CBA”." in told(recorded(counted))
+    assert "stands higher" not in told(recorded(counted, [ruling("declined", "A")]))
+    assert "stands higher" not in told(closed("CBA", [2], seats=2))
 
 
 def test_the_table_of_claims_can_be_checked_by_hand():
@@ -135,6 +144,9 @@ def test_every_output_has_the_holders_and_the_lists_votes_and_none_has_a_margin(
         for sheet in (result_sheet(answer).decode(), port["sheet"]):
             _, *rows = csv.reader(sheet.splitlines())
             assert [row[2] for row in rows if row[4]] == [seat.name for seat in decision.seats]
+            assert [row[-1] for row in rows if row[4]] == [
+                entry.name for entry in decision.lists for _ in entry.holders
+            ]
             assert {row[2]: row[3] for row in rows if row[-1].startswith("List, Seats")} == votes
         if decision.verdict != "no_quorum" and record.outcome[0].counted:
             assert port["card"].count("seat filled") == len(decision.seats)

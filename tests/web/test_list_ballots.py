@@ -71,17 +71,21 @@ async def test_a_voter_steps_and_types_her_votes_and_picks_a_list(polls):
 async def test_long_lists_are_folded_and_offer_nobody_who_has_withdrawn(polls):
     people = [f"Person {number}" for number in range(190)]
     lists = [{"name": f"List {number}", "candidates": people[number::10]} for number in range(10)]
+    short_lists = [{"name": f"List {number}", "candidates": [people[number]]} for number in range(2)]
     rules = BY_LISTS | {"lists": lists, "seats": 15}
     questions = [
         Question("Parliament", "open_list", people, 100, rules),
         Question("Council", "closed_list", people, 1, rules),
+        Question("Audit", "closed_list", people[:2], 1, BY_LISTS | {"lists": short_lists}),
     ]
     email = next(polls.emails)
     election = await polls.town.open_for([email], questions)
     await polls.town.organiser.withdraw_candidate(election, 0, "Person 10")
+    await polls.town.organiser.withdraw_candidate(election, 2, "Person 1")
     async with polls.phone(locale="ar") as context:
         page = await polls.enter(context, email, f"{polls.url}/vote/#{b64(election)}")
         await expect(page.get_by_role("spinbutton")).to_have_count(0)
+        await expect(page.locator("#question-2 .empty-list")).to_have_count(1)
         await page.locator("#question-0 summary").first.tap()
         await expect(page.get_by_role("spinbutton")).to_have_count(18)
         await page.get_by_role("spinbutton", name="Person 20").fill("\N{ARABIC-INDIC DIGIT FOUR}0")

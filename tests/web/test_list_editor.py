@@ -3,6 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
+from tests.stories.people import look
 from tests.support.drafting import Committee, contest
 from tests.support.page_modules import run_in_page
 from tests.web.shots import flaws
@@ -88,8 +89,9 @@ async def test_an_organiser_pastes_lists_and_has_to_choose_the_formula(console):
         await press("Change: Lists")
         await page.fill("#list0-0", "Harbour")
         await press("Add a list")
-        await page.keyboard.insert_text("Meadow")
-        await page.locator("#option-0-2").evaluate(PASTE, "1. Kai\r\n\r\n2.  Lea \r\n3. Mo\r\n")
+        await page.locator("#list1-0").evaluate(PASTE, "> Meadow:\r\n> 1. Kai\r\n>\r\n> 2.  Lea \r\n> 3. Mo\r\n")
+        await expect(page.locator("#option-0-4")).to_have_value("Mo")
+        await look(page, "list-editor")
         await press("More: place, list and statement of Mo")
         await page.select_option("#on-list-0", "0")
         await page.select_option("#on-place-0", "1")
@@ -116,6 +118,8 @@ async def test_an_organiser_pastes_lists_and_has_to_choose_the_formula(console):
         await expect(page.locator("dl.summary")).to_contain_text("Meadow · Harbour")
         await hands.show(f"{vote.id}/review")
         await expect(page.locator(".reviewed-question")).to_contain_text("Sainte-Laguë")
+        await expect(page.locator(".reviewed-question")).to_contain_text("its order decides between equal votes")
+        await look(page, "list-review")
         await expect(page.locator(".candidate-lists li")).to_have_text(["Kai", "Lea", "Mo", "Ines", "Jan"])
     [question] = (await vote.get())["questions"]
     assert (question["method"], question["max_choices"]) == ("open_list", 3)

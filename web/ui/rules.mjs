@@ -1,6 +1,6 @@
 // The rules of a question as voters, minutes and the console say them.
 
-import { blankMeansAbstain, conditionsOf, listsConditions } from "../lib/counting/conditions.mjs";
+import { blankMeansAbstain, conditionsOf, inHundredths, listsConditions } from "../lib/counting/conditions.mjs";
 import { traitsOf } from "../lib/counting/traits.mjs";
 import { isYesNo } from "../lib/definitions/yes-no.mjs";
 import { has, locale, t } from "./i18n.mjs";
@@ -63,13 +63,14 @@ export const countedBy = ({ count_by: by = "weight" } = {}) => (by === "weight" 
  */
 export function winningSentences(question, inMeeting = false, inFull = false) {
   const { method, rules = {} } = question;
-  const { ticks, sums } = traitsOf(method);
+  const { ticks, sums, hasLists, repeatsMarks } = traitsOf(method);
   const mostVotes = ticks && sums && (inFull || rules.further_rounds?.length > 0) && t("rule.most");
   const yesNo = isYesNo(question) && t("rule.yes_no", { name: question.options[0] });
   const sentences = [
-    ...countingSentences(question),
+    ...countingSentences(question, inFull),
     inFull && rules.list_votes && t("rule.list_votes"),
     ...listSentences(rules),
+    hasLists && repeatsMarks && t("rule.list_order"),
     yesNo,
     majoritySentence({ method, rules }, inMeeting) || (!yesNo && mostVotes),
     countedBy(rules),
@@ -85,7 +86,7 @@ export function quorumSentence({ quorum, quorum_by: by = "heads", quorum_of: who
 }
 
 const TIE_MESSAGES = { lot: "rule.ties.lot", open: "rule.ties", decide: "rule.ties.decide.election" };
-const LIST_TIE_MESSAGES = { lot: "rule.ties.lists", decide: "rule.ties.decide" };
+const LIST_TIE_MESSAGES = { lot: "rule.ties.lists", decide: "rule.ties.lists.decide" };
 
 /**
  * Returns the key of the message that tells voters what a tie does. An election without a rule draws lots.
@@ -111,7 +112,9 @@ export function conditions(question, inMeeting = false, { inFull = false } = {})
 }
 
 /** The options of a method that a voter should know. @param {any} question */
-function countingSentences({ method, options, rules = {}, max_choices: ranks, maxChoices = ranks }) {
+function countingSentences({ method, options, rules = {}, max_choices: ranks, maxChoices = ranks }, inFull = false) {
+  const cap = rules.per_candidate ?? maxChoices;
+  const isCapStated = traitsOf(method).repeatsMarks && (cap < maxChoices || (inFull && cap > 1));
   const points = rules.points ?? Array.from({ length: maxChoices }, (_, rank) => maxChoices - rank);
   const ratio = (value) => (String(value).includes("/") ? value.replace("/", ":") : `${value}:1`);
   return [
@@ -120,7 +123,7 @@ function countingSentences({ method, options, rules = {}, max_choices: ranks, ma
       "none_of_these" in rules &&
       !rules.none_of_these_eliminated &&
       t("rule.none.stays", { name: noneLabel({ options, rules }) }),
-    rules.per_candidate < maxChoices && t("rule.per_candidate", { number: rules.per_candidate }),
+    isCapStated && t("rule.per_candidate", { number: cap }),
     rules.unranked === "no_opinion" && t("rule.no_opinion"),
     rules.default_option && t("rule.default", { name: rules.default_option }),
     rules.option_quorum && t("rule.default.quorum", { number: rules.option_quorum }),
@@ -134,7 +137,7 @@ const FORMULA_NAMES = { dhondt: "D’Hondt", sainte_lague: "Sainte-Laguë" };
 export function listSentences({ formula, threshold, exhausted, larger_first: isLargerFirst }) {
   return [
     formula && t("rule.formula", { formula: FORMULA_NAMES[formula] ?? t("rule.formula.remainder") }),
-    threshold && t("rule.threshold", { needs: amount(threshold) }),
+    threshold && t("rule.threshold", { needs: amount(inHundredths(threshold)) }),
     exhausted && t(`rule.exhausted.${exhausted}`),
     isLargerFirst && t("rule.larger_first"),
   ].filter(Boolean);

@@ -70,15 +70,18 @@ const singleChoice = ({ number, marks, onChange }, mark, label, details) =>
 const personChoice = (asked, person) =>
   singleChoice(asked, person, named(asked.question, person), about(asked.question, person));
 
+const emptyList = () => html`<p class="hint empty-list">${t("vote.list.empty")}</p>`;
+
 /** @param {Asked} asked @param {ShownList} list */
 function closedList(asked, { name, mark, people }) {
   const { question, shown } = asked;
   const lines = people.map((person) => html`<li>${named(question, person)}${hint(about(question, person))}</li>`);
   const names = html`<ol>${lines}</ol>`;
   const folded = html`<details><summary>${t("vote.list.people", { count: people.length })}</summary>${names}</details>`;
+  const members = shown.length > MOST_UNFOLDED ? folded : names;
   return html`<div class="closed-list">
     ${singleChoice(asked, mark, html`<strong>${asWritten(name)}</strong>`)}
-    ${shown.length > MOST_UNFOLDED ? folded : names}
+    ${people.length ? members : emptyList()}
   </div>`;
 }
 
@@ -91,7 +94,8 @@ function openList(asked, { name, mark, people }, lines) {
   const total = count ? html`<span class="tag">${t("vote.given", { count })}</span>` : nothing;
   const heading = html`<h3>${asWritten(name)}</h3> ${total}`;
   const entries = html`<div role="group" aria-label=${name}>
-    ${offersList ? singleChoice(asked, mark, parts("vote.list.only", { name: asWritten(name) })) : nothing} ${lines}
+    ${offersList ? singleChoice(asked, mark, parts("vote.list.only", { name: asWritten(name) })) : nothing}
+    ${people.length ? lines : emptyList()}
   </div>`;
   return shown.length > MOST_UNFOLDED
     ? html`<details class="open-list"><summary>${heading}</summary>${entries}</details>`

@@ -69,13 +69,13 @@ def between_lists(question: Question, ruling: RulingView) -> RulingView:
 
 
 def apportionment_statements(count: DecidingCount, decision: Decision) -> Iterator[ResultStatement]:
-    """States the formula, the threshold, the seats that passed on, and a tie."""
+    """States the formula, the threshold, the seats that passed on, and the ties."""
     question = count.question
     if "no_quorum" in (count.outcome.verdict, decision.verdict):
         return
     yield state("reason", "count", phrase(f"charts.lists.formula.{formula_of(question)}"))
     if "threshold" in question.rules:
-        threshold = phrase("charts.lists.threshold", needs=RequiredShare(str(question.rules["threshold"])))
+        threshold = phrase("charts.lists.threshold", needs=RequiredShare(_in_hundredths(question)))
         below = [entry.option for entry in count.outcome.lists or () if not entry.admitted]
         missed = [phrase("charts.lists.missed", names=option_list(question, below))] if below else []
         yield state("reason", "count", threshold, *missed)
@@ -83,6 +83,24 @@ def apportionment_statements(count: DecidingCount, decision: Decision) -> Iterat
         yield state("reason", "count", phrase("charts.lists.passed_on", list=name))
     if count.outcome.ties:
         yield state("reason", "count", *_tie(count, decision))
+    yield from _seats_by_position(count, decision)
+
+
+def _in_hundredths(question: Question) -> str:
+    """Writes the threshold so that it reads as "10%" and not as "1/10", because it stands beside percentages."""
+    threshold = threshold_of(question)
+    if not threshold or 100 % threshold.whole or threshold.part == threshold.whole:
+        return str(question.rules["threshold"])
+    return f"{'>' if threshold.is_more else ''}{threshold.part * 100 // threshold.whole}/100"
+
+
+def _seats_by_position(count: DecidingCount, decision: Decision) -> Iterator[ResultStatement]:
+    """Names each list's last holder, if the first reserve has equally many personal votes."""
+    votes = {count.question.candidates[line.option]: line.votes for line in count.outcome.deciding.standing}
+    for entry in decision.lists or ():
+        if entry.reserves and entry.reserves[0] in votes and votes[entry.holders[-1]] == votes[entry.reserves[0]]:
+            names = {"name": entry.holders[-1], "other": entry.reserves[0], "list": entry.name}
+            yield state("reason", "count", phrase("charts.lists.order", **names))
 
 
 def _passing_on(count: DecidingCount) -> list[str]:

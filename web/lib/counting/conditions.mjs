@@ -41,6 +41,13 @@ export function readShare(text) {
   return part < whole || (part === whole && !isMore) ? { isMore, part, whole } : null;
 }
 
+/** Writes a share so that it reads as "10%" and not as "1/10", where it stands beside percentages. @param {string} text */
+export function inHundredths(text) {
+  const share = readShare(text);
+  if (!share || 100 % share.whole || share.part === share.whole) return text;
+  return `${share.isMore ? ">" : ""}${(share.part * 100) / share.whole}/100`;
+}
+
 /** The fewest that are this share of so many. @param {{isMore: boolean, part: number, whole: number}} share @param {number} votes */
 export function fewest({ isMore, part, whole }, votes) {
   const exactly = BigInt(votes) * BigInt(part);

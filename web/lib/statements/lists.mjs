@@ -1,7 +1,7 @@
 // @ts-check
 // An election by lists: each list's seats and people, and how the count shared the seats.
 
-import { readShare } from "../counting/conditions.mjs";
+import { inHundredths, readShare } from "../counting/conditions.mjs";
 import { listed, percentage, phrase, requiredShare, state } from "./model.mjs";
 import { bracketed, candidatesOf, listsIn, optionList, percentBeside, votesOf } from "./names.mjs";
 
@@ -61,7 +61,7 @@ export function betweenLists(question, ruling) {
   return { ...ruling, candidates: listsWith(question, ruling.candidates), chosen: listsWith(question, ruling.chosen) };
 }
 
-/** States the formula, the threshold, the seats that passed on, and a tie. @param {Count} count @param {Decision} decision */
+/** States the formula, the threshold, the seats that passed on, and the ties. @param {Count} count @param {Decision} decision */
 export function* apportionmentStatements(count, decision) {
   const { question, outcome } = count;
   const { formula, threshold } = question.rules ?? {};
@@ -70,12 +70,24 @@ export function* apportionmentStatements(count, decision) {
   if (threshold !== undefined) {
     const below = (outcome.lists ?? []).filter(({ admitted }) => !admitted).map(({ option }) => option);
     const missed = below.length ? [phrase("charts.lists.missed", { names: optionList(question, below) })] : [];
-    const needs = requiredShare(String(threshold));
+    const needs = requiredShare(inHundredths(String(threshold)));
     yield state("reason", "count", phrase("charts.lists.threshold", { needs }), ...missed);
   }
   for (const { name } of passingOn(count))
     yield state("reason", "count", phrase("charts.lists.passed_on", { list: name }));
   if (outcome.ties.length) yield state("reason", "count", ...tiePhrases(count, decision));
+  yield* seatsByPosition(count, decision);
+}
+
+/** Names each list's last holder, if the first reserve has equally many personal votes. @param {Count} count @param {Decision} decision */
+function* seatsByPosition({ question, outcome }, { lists = [] }) {
+  const votes = new Map(outcome.rounds[0].standing.map((line) => [question.options[line.option], line.votes]));
+  for (const { name: list, holders, reserves } of lists) {
+    const name = holders[holders.length - 1];
+    const [other] = reserves;
+    if (other && votes.has(other) && votes.get(name) === votes.get(other))
+      yield state("reason", "count", phrase("charts.lists.order", { name, other, list }));
+  }
 }
 
 /** Returns what divides the votes of a list that has `won` so many seats. @param {Question} question @param {number} won */

@@ -1,6 +1,7 @@
 // @ts-check
 // A candidate withdraws while the vote is scheduled or open, and stands again if that was a mistake.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { canWithdraw } from "../../lib/counting/withdrawal.mjs";
 import { asWritten, button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -107,11 +108,13 @@ export class Withdrawals {
     /** @type {import("./concession.mjs").Concession} */
     let concession = {};
     let extent = "runoff";
-    const { rules = {}, write_ins: writeIns } = election.questions[question];
+    const { method, rules = {}, write_ins: writeIns } = election.questions[question];
+    const { hasLists } = traitsOf(method);
     const hasNoRival =
-      standing.length - 1 <= Number(rules.seats ?? 1) && rules.none_of_these === undefined && !writeIns;
+      !hasLists && standing.length - 1 <= Number(rules.seats ?? 1) && rules.none_of_these === undefined && !writeIns;
     const remainder = standing.length === 1 ? t("withdraw.last") : hasNoRival ? t("withdraw.no_rival") : "";
     const consequence = () => {
+      if (hasLists && !undo) return html`<p>${t("withdraw.go.text.lists")} ${remainder}</p>`;
       if (undo || !(concession.record || concession.takeBack))
         return html`<p>${t(`${key}.text`)} ${undo ? "" : remainder}</p>`;
       const options = menu("withdraw.extent", ["runoff", "seat"]);

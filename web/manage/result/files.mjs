@@ -6,6 +6,7 @@ import { leftBlank } from "../../lib/statements/count.mjs";
 import { positionsOf } from "../../lib/statements/index.mjs";
 import { allVotes, byVotes } from "../../lib/statements/lists.mjs";
 import { headline, withInlineHeadings, without } from "../../lib/statements/model.mjs";
+import { listsIn } from "../../lib/statements/names.mjs";
 import { decisionOf } from "../../lib/statements/record.mjs";
 import { storiesOf } from "../../ui/charts/card.mjs";
 import { idle } from "../../ui/charts/story.mjs";
@@ -61,13 +62,20 @@ function rowsOf(story, seats) {
     return countRows(count, false).map((row) => ({ ...row, question }));
   };
   return [
-    ...(countStands ? [] : seats).map(({ name, term }) => ({ option: name, elected: t("yes"), note: term })),
+    ...(countStands ? [] : seats).map(({ name, term }) => ({
+      option: name,
+      elected: t("yes"),
+      note: term ?? listOf(story.question, name),
+    })),
     ...byVotes(story).map((entry) => listRow(story, entry)),
     ...countRows(story, countStands),
     ...story.further.flatMap(furtherRows),
     { note: noteOf(story.statements) },
   ];
 }
+
+/** Returns the name of a person's list, in an election that has lists. */
+const listOf = (question, person) => listsIn(question).find(({ candidates }) => candidates.includes(person))?.name;
 
 function listRow(story, { option, votes, percent }) {
   const seating = story.decision?.lists[option - story.question.options.length];
@@ -92,7 +100,8 @@ function roundRows({ question, result, names }, { round, unit, whole, standing }
   const grade = result.grades ? t("sheet.grade", { grade: question.grades[round - 1] }) : "";
   const { marking, hasLists } = traitsOf(question.method);
   if (marking === "list") return []; // The votes of closed lists have their own rows already.
-  const remark = (option) => (hasLists && option >= question.options.length ? t("charts.lists.own") : grade);
+  const remark = (option) =>
+    hasLists && option >= question.options.length ? t("charts.lists.own") : (listOf(question, names[option]) ?? grade);
   const line = ({ option, votes, percent, fate }) => ({
     ...{ round, option: names[option], [unit]: votes, percent: percent?.toFixed(1), of: percent === null ? "" : whole },
     elected: fate === "elected" && countStands ? t("yes") : "",

@@ -180,6 +180,8 @@ function personCell(story, entry, person) {
   const name = story.names[person];
   const hasSeat = seatingOf(story, entry)?.holders.includes(name);
   const hasWithdrawn = story.outcome.withdrawn?.options.includes(person);
+  const departure = story.decision?.passed_over?.find((leaver) => leaver.name === name);
+  if (departure) return viewOf(phrase(`decision.passed.${departure.reason}`, { name }));
   const note = hasSeat ? `✓ ${t("charts.bar.elected")}` : hasWithdrawn ? t("charts.lists.withdrew") : "";
   return html`${asWritten(name)} <span class="bar-note">${note}</span>`;
 }
