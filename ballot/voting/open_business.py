@@ -324,7 +324,6 @@ def _warnings(
 
 
 def _leaves_ties_to_lot(question: Question) -> bool:
-    has_rivals = (len(question.list_names or question.options) > 1 or question.write_ins > 0) and not is_yes_no(
-        question
-    )
+    competitors = question.list_names or question.options
+    has_rivals = (len(competitors) > 1 or question.write_ins > 0) and not is_yes_no(question)
     return has_rivals and not traits_of(question.method).is_motion and rule_of(question, "ties") == "lot"

@@ -45,7 +45,7 @@ def report_of(record, **fields):
 def test_each_list_has_its_seats_holders_and_reserves_and_a_successor_comes_from_the_same_list():
     record = closed("ABCD E F", [520, 430, 49], [ruling("declined", "A")], seats=4, threshold=">=1/20")
     assert sentences(record, "verdict", "lead", "reason", "votes") == [
-        "Seats by list: list ABCD (2) and list E (2). 1 seat stays open.",
+        "Seats by list: list ABCD (2) and list E (2). Vacant among these seats: 1.",
         "Elected from “list ABCD”: B and C. Reserves, in order: D.",
         "Elected from “list E”: E.",
         "“list E” has too few candidates for its seats (vacant: 1).",
@@ -55,7 +55,7 @@ def test_each_list_has_its_seats_holders_and_reserves_and_a_successor_comes_from
         "Seats are shared by the D\N{RIGHT SINGLE QUOTATION MARK}Hondt method.",
         "Threshold: at least 5% of all votes. Not reached by list F.",
         "Votes \N{EN DASH} list ABCD: 520 (52.1%) · list E: 430 (43%) · list F: 49 (4.9%)",
-        "Only a new election can fill a vacant seat.",
+        "Filling the seats that are still vacant takes a new election.",
     ]
 
 

@@ -60,7 +60,7 @@ async def test_a_result_says_who_won_by_every_method_and_how_and_is_saved_as_a_p
             "Ada Lovelace, Grace Hopper and Katherine Johnson are elected.",
             "Annie Easley wins the final against Dorothy Vaughan, 64 to 29.",
             "Carried.",
-            "Seats by list: Harbour (5), Meadow (4) and Old Town Students (2). 2 seats stay open.",
+            "Seats by list: Harbour (5), Meadow (4) and Old Town Students (2). Vacant among these seats: 2.",
             "Seats by list: Harbour (3), Meadow (2) and Old Town Students (2).",
             "Seats by list: Harbour (2) and Old Town Students (1). 1 seat stays open.",
             "Grace Hopper, Katherine Johnson and Ada Lovelace are elected.",

@@ -24,17 +24,21 @@ def list_verdict(question: Question | None, decision: Decision) -> Iterator[Phra
     if decision.verdict == "no_quorum":
         yield phrase("charts.verdict.no_quorum")
         return
+    vacant = sum(map(_vacancies, lists))
+    unassigned = decision.open_seats - vacant
     if seated := sorted((entry for entry in lists if entry.seats), key=lambda entry: -entry.seats):
         seats = (bracketed(entry.name, entry.seats) for entry in seated)
         yield phrase("charts.lists.seats", seats=listed(seats))
-        if vacant := decision.open_seats - (decision.tie.seats if decision.tie else 0):
-            yield phrase("charts.seats.open", count=vacant)
+        if vacant:
+            yield phrase("charts.lists.vacancies", count=vacant)
+        if unassigned and not decision.tie:
+            yield phrase("charts.seats.open", count=unassigned)
     elif not decision.tie:
         yield phrase("charts.unelected")
     if decision.tie:
         names = listed(_lists_with(question, decision.tie.candidates))
         yield phrase("charts.lists.open.tied", names=names, count=decision.tie.seats)
-    elif decision.unfilled and decision.open_seats > sum(map(_vacancies, lists)):
+    elif decision.unfilled and unassigned:
         yield phrase(f"charts.lists.open.{decision.unfilled[0].reason}")
 
 

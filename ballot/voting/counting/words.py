@@ -18,6 +18,10 @@ WHOLES = {
     "roll": "the votes on the roll",
     "members": "the votes of all members",
 }
+_LIST_TIE_SENTENCES = {
+    "lot": "In a tie between lists, the computer draws lots.",
+    "decide": "A tie between lists is decided after the count, for example by a casting vote.",
+}
 _FORMULA_NAMES = {"dhondt": "D'Hondt", "sainte_lague": "Sainte-Laguë", "largest_remainder": "largest remainder"}
 TIE_SENTENCES = {
     "lot": "In a tie, the computer draws lots.",
@@ -53,10 +57,12 @@ def conditions(question: Question) -> Iterator[str]:
         least = f"{_share('quorum', quorum)} of {whole}" if isinstance(quorum, str) else amount(str(quorum), unit)
         yield f"Quorum: {least}."
     traits = traits_of(question.method)
-    if rule_of(question, "ties") == "decide" and (traits.is_motion or traits.has_lists):
-        yield "A tie is decided after the count, for example by a casting vote."
+    if traits.has_lists:
+        yield _LIST_TIE_SENTENCES[rule_of(question, "ties")]
     elif not traits.is_motion:
         yield TIE_SENTENCES[rule_of(question, "ties")]
+    elif rule_of(question, "ties") == "decide":
+        yield "A tie is decided after the count, for example by a casting vote."
     yield from _further_rules(question)
 
 
@@ -67,9 +73,12 @@ def _list_rules(question: Question) -> Iterator[str]:
     if threshold := rules.get("threshold"):
         yield f"A list needs {_share('threshold', str(threshold))} of all votes."
     if exhausted := rules.get("exhausted"):
-        yield f"Seats that a list cannot fill {'stay empty' if exhausted == 'vacant' else 'go to the other lists'}."
+        fate = "stay empty" if exhausted == "vacant" else "at the count go to the other lists"
+        yield f"Seats that a list cannot fill {fate}."
     if rules.get("larger_first"):
         yield "If lists have an equal claim to a seat, the one with more votes gets it."
+    if question.list_names and traits_of(question.method).repeats_marks:
+        yield "Within a list, its order decides between equal votes."
 
 
 def _further_rules(question: Question) -> Iterator[str]:

@@ -20,15 +20,16 @@ export function* listVerdict(question, decision) {
     return;
   }
   const seated = lists.filter(({ seats }) => seats).sort((first, second) => second.seats - first.seats);
-  const vacant = open - (tie?.seats ?? 0);
+  const vacant = lists.reduce((sum, entry) => sum + vacancies(entry), 0);
+  const unassigned = open - vacant;
   if (seated.length) {
     yield phrase("charts.lists.seats", { seats: listed(seated.map(({ name, seats }) => bracketed(name, seats))) });
-    if (vacant) yield phrase("charts.seats.open", { count: vacant });
+    if (vacant) yield phrase("charts.lists.vacancies", { count: vacant });
+    if (unassigned && !tie) yield phrase("charts.seats.open", { count: unassigned });
   } else if (!tie) yield phrase("charts.unelected");
   if (tie)
     yield phrase("charts.lists.open.tied", { names: listed(listsWith(question, tie.candidates)), count: tie.seats });
-  else if (unfilled.length && open > lists.reduce((sum, entry) => sum + vacancies(entry), 0))
-    yield phrase(`charts.lists.open.${unfilled[0].reason}`);
+  else if (unfilled.length && unassigned) yield phrase(`charts.lists.open.${unfilled[0].reason}`);
 }
 
 /** @param {Schemas["ListSeats"]} entry */

@@ -58,7 +58,6 @@ export function listFields(form) {
 
 /** @param {ContestForm} form @param {CandidateList} list @param {number} place */
 function listCard(form, list, place) {
-  const lists = listsOf(form.contest);
   const name = titleOf(list, place);
   const table = {
     lines: linesOn(form.contest, list),
@@ -82,7 +81,7 @@ function listCard(form, list, place) {
     <p class="label">${t("lists.people")}</p>${tableView(form, table)}
     <div class="list-card-tools">${addLineLink(form, table)}
       ${place > 0 ? tool("lists.up", () => moveListUp(form, place)) : nothing}
-      ${lists.length > 1 ? tool("lists.remove", () => removeList(form, place)) : nothing}</div>
+      ${tool("lists.remove", () => removeList(form, place))}</div>
   </fieldset>`;
 }
 
@@ -102,7 +101,7 @@ function moveListUp(form, place) {
   focusField(form, `list${place - 1}`);
 }
 
-/** Removes a list together with its candidates. @param {ContestForm} form @param {number} place */
+/** Removes a list together with its candidates. The only list gives way to an empty one. @param {ContestForm} form @param {number} place */
 function removeList(form, place) {
   const { candidates, rules } = form.contest;
   const lists = listsOf(form.contest);
@@ -110,7 +109,8 @@ function removeList(form, place) {
     candidates: candidates.filter(({ id }) => !lists[place].candidates.includes(id)),
     rules: { ...rules, lists: spliced(lists, place, 1) },
   });
-  focusField(form, `list${Math.max(place - 1, 0)}`);
+  if (lists.length === 1) addList(form);
+  else focusField(form, `list${Math.max(place - 1, 0)}`);
 }
 
 /** Draws the menus for a candidate's list and place. @param {ContestForm} form @param {Candidate} candidate */
