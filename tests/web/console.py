@@ -26,6 +26,8 @@ FORGET = """() => {
   localStorage.clear();
   for (const name of Object.keys(sessionStorage)) if (name !== "login") sessionStorage.removeItem(name);
 }"""
+HAS_UNSENT_LIST = "'roll:new' in sessionStorage || 'roll:file:new' in sessionStorage"
+"""A new vote's list of voters is also in the tab's memory, where the next test would find it."""
 IDLE_ROUTE, IDLE_HEADING = "meeting", "h1:text-is('New meeting')"
 """Where the tab waits between tests: this screen shows no election, and asks the servers nothing."""
 
@@ -74,15 +76,18 @@ class Console:
 
     @asynccontextmanager
     async def at(self, route: str = IDLE_ROUTE) -> AsyncIterator[Hands]:
-        """The organiser at `/manage/#route`. The tab is reset afterwards, or closed if the test has failed."""
+        """The organiser at `/manage/#route`. The tab is reset afterwards, or closed if that is not enough."""
         page = await self._open()
         try:
             hands = Hands(page)
             if route != IDLE_ROUTE:
                 await hands.show(route)
             yield hands
+            has_unsent_list = await page.evaluate(HAS_UNSENT_LIST)
             await self._reset(page)
             assert await page.page_errors() == []
+            if has_unsent_list:
+                await self.close()
         except BaseException:
             await self.close()
             raise

@@ -103,7 +103,7 @@ async def test_the_chair_is_warned_before_hands_leave_one_phone_alone_and_before
         await cast(ann, 1)
         await says(page, "Voted: 1 of 6")
         await press(page, "Take this vote by show of hands")
-        await expect(page.locator("#closing")).to_contain_text("the result may show the online votes")
+        await expect(page.locator("#closing")).to_contain_text("the result may show their votes")
         await look(page, "hands-expose-a-phone")
         await confirm(page, "Count hands")
         await page.get_by_role("textbox", name="Yes", exact=True).fill("5")
