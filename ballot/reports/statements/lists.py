@@ -29,10 +29,10 @@ def list_verdict(question: Question | None, decision: Decision) -> Iterator[Phra
     if seated := sorted((entry for entry in lists if entry.seats), key=lambda entry: -entry.seats):
         seats = (bracketed(entry.name, entry.seats) for entry in seated)
         yield phrase("charts.lists.seats", seats=listed(seats))
-        if vacant:
-            yield phrase("charts.lists.vacancies", count=vacant)
         if unassigned and not decision.tie:
-            yield phrase("charts.seats.open", count=unassigned)
+            yield phrase("charts.seats.open", count=decision.open_seats)
+        elif vacant:
+            yield phrase("charts.lists.vacancies", count=vacant)
     elif not decision.tie:
         yield phrase("charts.unelected")
     if decision.tie:

@@ -24,8 +24,8 @@ export function* listVerdict(question, decision) {
   const unassigned = open - vacant;
   if (seated.length) {
     yield phrase("charts.lists.seats", { seats: listed(seated.map(({ name, seats }) => bracketed(name, seats))) });
-    if (vacant) yield phrase("charts.lists.vacancies", { count: vacant });
-    if (unassigned && !tie) yield phrase("charts.seats.open", { count: unassigned });
+    if (unassigned && !tie) yield phrase("charts.seats.open", { count: open });
+    else if (vacant) yield phrase("charts.lists.vacancies", { count: vacant });
   } else if (!tie) yield phrase("charts.unelected");
   if (tie)
     yield phrase("charts.lists.open.tied", { names: listed(listsWith(question, tie.candidates)), count: tie.seats });
