@@ -82,7 +82,7 @@ async def test_a_late_envelope_is_warned_of_and_the_result_says_so(town, console
         await expect(dialog).to_contain_text("This can reveal how a member voted")
         await look(page, "paper-enter-again")
         await dialog.locator("button.main").click()
-        await expect(page.get_by_role("button", name="Correct")).to_be_visible()
+        await expect(page.get_by_role("button", name="Correct them")).to_be_visible()
         digest = (await town.organiser.paper(election))["entered"]["digest"]
         await town.caught_up(deputy)
         await Organiser(deputy.api).confirm_paper_ballots(election, unb64(digest))
