@@ -143,8 +143,9 @@ def _grade(question: Question, round_: int) -> str:
 def _rows(record: ResultRecord, number: int) -> Iterator[dict[str, object]]:
     count, seats = record.signed_count(number), [] if record.annulled else record.decision_of(number).seats
     count_stands = {seat.name for seat in seats} == set(count.winners) and not count.outcome.lists
+    list_names = _list_names(count.question)
     for seat in () if count_stands else seats:
-        yield {"option": seat.name, "elected": "yes", "note": seat.term or _list_names(count.question).get(seat.name)}
+        yield {"option": seat.name, "elected": "yes", "note": seat.term or list_names.get(seat.name)}
     yield from _list_rows(count, [] if record.annulled else record.decision_of(number).lists or [])
     yield from _count_rows(count, count_stands=count_stands)
 

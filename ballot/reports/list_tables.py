@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 
+from ..voting.counting.apportionment import divisor_of
 from ..voting.counting.list_outcome import ClaimOutcome
 from ..voting.counting.list_rules import formula_of
 from ..voting.counting.party_lists import members_of
@@ -62,8 +63,10 @@ def _with_tie(words: Catalogue, text: str, claim: ClaimOutcome | None) -> str:
 
 def _quotients(words: Catalogue, count: DecidingCount) -> TableBlock:
     """Lists the claims from the strongest down."""
-    step = 2 if formula_of(count.question) == "sainte_lague" else 1
-    claims = [(entry, 1 + step * won, claim) for entry in by_votes(count) for won, claim in enumerate(entry.claims)]
+    formula = formula_of(count.question)
+    claims = [
+        (entry, divisor_of(formula, won), claim) for entry in by_votes(count) for won, claim in enumerate(entry.claims)
+    ]
     claims.sort(key=lambda line: (line[2].seat or count.question.seats + 1, -Decimal(line[2].figure)))
     rows: list[list[Cell]] = [
         [
@@ -75,7 +78,8 @@ def _quotients(words: Catalogue, count: DecidingCount) -> TableBlock:
         for place, (entry, divisor, claim) in enumerate(claims, 1)
     ]
     labels = (words(f"charts.lists.{key}") for key in ("list", "calculation", "claim", "seat"))
-    caption = words("charts.lists.claims.divisors", divisors=f"1, {1 + step}, {1 + 2 * step} …")
+    divisors = ", ".join(str(divisor_of(formula, won)) for won in range(3))
+    caption = words("charts.lists.claims.divisors", divisors=f"{divisors} …")
     return TableBlock(_columns(*labels), rows, caption=caption)
 
 

@@ -106,13 +106,13 @@ def _thresholds(rng, method, names):
     if method == "schulze" and rng.random() < 0.3:
         ratios = {names[0]: rng.choice((2, "3/2"))}
         rules |= {"default_option": "Nobody"} | _sometimes(rng, option_quorum=(0.5, 2), ratios=(0.5, ratios))
-    own = {
+    method_rules = {
         "schulze": {"unranked": "no_opinion"},
         "stv": {"quota_required": True},
         "borda": {"points": [5, 2]},
         "cumulative": {"per_candidate": 2},
     }
-    return rules | (own.get(method, {}) if rng.random() < 0.3 else {})
+    return rules | (method_rules.get(method, {}) if rng.random() < 0.3 else {})
 
 
 def _seats(rng, method, names):

@@ -148,8 +148,8 @@ def _has_run_out(count: DecidingCount, decision: Decision, option: int) -> bool:
         return option not in tie.chosen
     place = option - len(question.options)
     withdrawn = count.outcome.withdrawn.options if count.outcome.withdrawn else []
-    gone = {*(question.options[person] for person in withdrawn), *(leaver.name for leaver in decision.passed_over)}
-    standing = set(lists_of(question)[place].candidates) - gone
+    leavers = {question.options[person] for person in withdrawn} | {leaver.name for leaver in decision.passed_over}
+    standing = set(lists_of(question)[place].candidates) - leavers
     return len(standing) <= (decision.lists or [])[place].seats == (count.outcome.lists or [])[place].seats
 
 

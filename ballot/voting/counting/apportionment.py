@@ -52,6 +52,11 @@ class _Claim(NamedTuple):
     list_number: int
 
 
+def divisor_of(formula: Formula, won: int) -> int:
+    """Returns what divides the votes of a list that has `won` so many seats, by D'Hondt or Sainte-Laguë."""
+    return 2 * won + 1 if formula == "sainte_lague" else won + 1
+
+
 def claim_strength(formula: Formula, votes: int, won: int, seats: int, admitted_votes: int) -> Fraction:
     """Returns the claim of a list that has already `won` some seats.
 
@@ -59,7 +64,7 @@ def claim_strength(formula: Formula, votes: int, won: int, seats: int, admitted_
     """
     if formula == "largest_remainder":
         return Fraction(votes * seats, admitted_votes) - won
-    return Fraction(votes, won + 1 if formula == "dhondt" else 2 * won + 1)
+    return Fraction(votes, divisor_of(formula, won))
 
 
 def apportion(

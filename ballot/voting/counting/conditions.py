@@ -119,15 +119,15 @@ class Share(NamedTuple):
 
 def read_share(rule: str, value: object) -> Share:
     """Raises DefinitionError."""
-    found = _SHARE.fullmatch(value) if isinstance(value, str) else None
+    match = _SHARE.fullmatch(value) if isinstance(value, str) else None
     may_be_number = rule in ("quorum", "min_yes")
     is_minimum = may_be_number or rule == "threshold"
-    if not found or not (is_minimum or found[1]):
+    if not match or not (is_minimum or match[1]):
         with checking(f"/rules/{rule}"):
             as_fraction(value)  # It says what is wrong with a percentage.
         such = "such as '1/4', or a number from 1" if may_be_number else "such as '>1/2' or '>=2/3'"
         raise rule_error(rule, "bad_share", f"rule {rule!r} must be a share {such}, not {value!r}")
-    share = Share(int(found[2]), int(found[3]), found[1] == ">")
+    share = Share(int(match[2]), int(match[3]), match[1] == ">")
     if share.of(share.whole) > share.whole:
         raise rule_error(rule, "never_met", f"rule {rule!r} can never be met: {value} is more than all")
     return share

@@ -218,7 +218,8 @@ def outcome_of(question: Question, result: Result) -> QuestionOutcome:
     losers = set(range(len(question.candidates))) - {*winners, question.other}
     present = {one.round: {line.option for line in one.standing} for one in rounds}
     complete = [one for one in rounds if present[one.round].issuperset(winners)]
-    deciding = ([one for one in complete if present[one.round] & losers] or complete or rounds)[-1]
+    contested = [stage for stage in complete if present[stage.round] & losers]
+    deciding = (contested or complete or rounds)[-1]  # The round of a closed list has no people.
     has_lists = "lists" in result
     rivals = [line for line in deciding.standing if line.option in losers and winners and not has_lists]
     tied_rounds = [entry for entry in result["rounds"] if "tie" in entry]

@@ -7,6 +7,7 @@ from decimal import Decimal
 from ..definitions.question import Question
 from .borda import points_of
 from .conditions import conditions_of, lists_conditions, read_share, rule_of
+from .cumulative import per_candidate
 from .heads import is_by_both, is_by_heads
 from .seat_rules import limits_of, read_rule, terms_of
 from .traits import traits_of
@@ -49,8 +50,8 @@ def conditions(question: Question) -> Iterator[str]:
     yield from (f"Needed: {phrase}." for phrase in _majorities(question))
     yield from _counted_by(question)
     yield from _list_rules(question)
-    if question.number("per_candidate", question.max_choices) < question.max_choices:
-        yield f"Votes for the same person: at most {question.rules['per_candidate']}."
+    if per_candidate(question) < question.max_choices:
+        yield f"Votes for the same person: at most {per_candidate(question)}."
     if quorum := question.rules.get("quorum"):
         unit = "voters" if rule_of(question, "quorum_by") == "heads" else "votes"
         whole = f"the {unit}" + (" among all members" if question.rules.get("quorum_of") == "members" else "")

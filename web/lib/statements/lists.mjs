@@ -128,13 +128,13 @@ function* tiePhrases(count, decision) {
  * Tells whether a tied list did not get the seat, and has nobody for it.
  * @param {Count} count @param {Decision} decision @param {number} option
  */
-function hasRunOut({ question, outcome }, { lists = [], passed_over: leavers = [] }, option) {
+function hasRunOut({ question, outcome }, { lists = [], passed_over: departures = [] }, option) {
   const [tie] = outcome.ties;
   if (tie.broken_by !== "open") return !tie.chosen.includes(option);
   const place = option - question.options.length;
   const withdrawn = (outcome.withdrawn?.options ?? []).map((person) => question.options[person]);
-  const gone = [...withdrawn, ...leavers.map(({ name }) => name)];
-  const standing = listsIn(question)[place].candidates.filter((name) => !gone.includes(name));
+  const leavers = [...withdrawn, ...departures.map(({ name }) => name)];
+  const standing = listsIn(question)[place].candidates.filter((name) => !leavers.includes(name));
   return standing.length <= lists[place].seats && lists[place].seats === outcome.lists?.[place].seats;
 }
 

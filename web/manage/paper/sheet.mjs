@@ -3,7 +3,7 @@
 
 import { blankMeansAbstain, isFor } from "../../lib/counting/conditions.mjs";
 import { STARS } from "../../lib/counting/forms.mjs";
-import { listsOf } from "../../lib/counting/list-rules.mjs";
+import { listsOf, perCandidate } from "../../lib/counting/list-rules.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { isYesNo } from "../../lib/definitions/yes-no.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
@@ -37,7 +37,7 @@ function instruction(question, say) {
   if (traitsOf(method).marking === "list") return say("sheet.closed");
   if (rules?.list_votes) return say("sheet.entry");
   if (givesSeveral(question)) {
-    const cap = Number(rules?.per_candidate ?? count);
+    const cap = perCandidate({ rules: rules ?? {}, max_choices: count });
     return `${say("sheet.votes", { count })} ${cap < count ? say("rule.per_candidate", { number: cap }) : ""}`.trim();
   }
   if (takesTotals(question)) return count === 1 ? say("sheet.one") : say("sheet.some", { count });

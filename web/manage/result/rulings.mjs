@@ -292,11 +292,11 @@ function differences(results, { decision: decisions, others = [], skipped = [] }
     const rounds = JSON.stringify(before.decision.rounds);
     const decision = decisions.find((/** @type {Decision} */ other) => JSON.stringify(other.rounds) === rounds);
     const after = { ...before, decision: decision ?? before.decision };
-    const known = outcomeOf(before).map((statement) => textOf(statement));
+    const earlierTexts = outcomeOf(before).map((statement) => textOf(statement));
     const statements = outcomeOf(after);
     if (textOf(...statements) === textOf(...outcomeOf(before))) return [];
     // Of many lists, only those that change are shown.
-    const news = statements.filter((statement) => !known.includes(textOf(statement)));
+    const news = statements.filter((statement) => !earlierTexts.includes(textOf(statement)));
     return [{ text: after.text, statements: after.decision.lists && news.length ? news : statements }];
   });
   const elsewhere = others.map((/** @type {Contest} */ other) => ({ text: other.text, statements: outcomeOf(other) }));
