@@ -86,6 +86,12 @@ async def annulled(connection: Connection, elections: Sequence[bytes]) -> set[by
     return set(await column(connection, query, (list(elections),)))
 
 
+async def annulled_at(connection: Connection, elections: Sequence[bytes]) -> dict[bytes, int]:
+    """Returns the entry of the annulment, for those of these votes that were annulled."""
+    query = "select election, made_at from corrections where election = any(%b::bytea[]) and kind = 'annulled'"
+    return dict(await select(connection, query, (list(elections),)))
+
+
 async def annulment(connection: Connection, vote: bytes) -> str | None:
     """The reason, if this vote of a meeting was annulled."""
     query = "select text from corrections where election = %b and kind = 'annulled'"

@@ -19,8 +19,8 @@ _DRAFT_KINDS = frozenset(("ElectionDrafted", "ElectionAmended"))
 class AmendmentMismatches(NamedTuple):
     """Both map a motion to amendments. Those to an earlier attempt or round of it count too.
 
-    The `unapplied` were carried, but its wording has not changed since they were opened. For the `undone` it has
-    changed, but they were annulled, and no repeat of them is carried.
+    The `unapplied` were carried, but its wording has not changed since they were opened. The `undone` were annulled
+    after it was reworded, no repeat of them is carried, and it has not been edited since.
     """
 
     unapplied: dict[bytes, list[bytes]]
@@ -35,24 +35,34 @@ async def amendment_mismatches(connection: Connection, private: PrivateReader, m
     mismatches = AmendmentMismatches({}, {})
     if not carried:
         return mismatches
-    annulled = await corrections.annulled(connection, carried)
+    annulled_at = await corrections.annulled_at(connection, carried)
     drafts = await _newest_drafts(connection, private, list(votes.values()))
     predecessors = {vote: bytes.fromhex(draft.first_round) for vote, draft in drafts.items() if draft.first_round}
     predecessors |= links_among(votes, "repeats")
-    standing = {attempt for vote in carried if vote not in annulled for attempt in _attempts(vote, predecessors)}
-    for motion in votes.values():
-        attempts = _attempts(motion.election, predecessors)
-        for amendment in carried:
+    standing = {attempt for vote in carried if vote not in annulled_at for attempt in _attempts(vote, predecessors)}
+    # A motion may have been reworded for an earlier attempt of its amendment, which was annulled since.
+    opened_at = {
+        amendment: min(votes[vote].opened_at or 0 for vote in _attempts(amendment, predecessors) if vote in carried)
+        for amendment in carried
+    }
+    for motion, draft in drafts.items():
+        attempts = _attempts(motion, predecessors)
+        wording = _wording(draft)
+        is_reworded = False  # Since any amendment that stands. A later one may have restored the first words.
+        for amendment in sorted(carried, key=opened_at.__getitem__, reverse=True):
             if motions[amendment] not in attempts:
                 continue
-            # The motion may have been reworded for an attempt of this amendment that was annulled since.
-            *_, first_carried = (vote for vote in _attempts(amendment, predecessors) if vote in carried)
-            earlier = await _draft_at(connection, private, attempts, votes[first_carried].opened_at or 0)
-            is_same = _wording(earlier) == _wording(drafts[motion.election])
-            if earlier.questions and is_same and amendment not in annulled:
-                mismatches.unapplied.setdefault(motion.election, []).append(amendment)
-            elif earlier.questions and not is_same and amendment not in standing:
-                mismatches.undone.setdefault(motion.election, []).append(amendment)
+            earlier = await _draft_at(connection, private, attempts, opened_at[amendment])
+            if not earlier.questions:
+                continue
+            if amendment not in annulled_at:
+                is_reworded = is_reworded or _wording(earlier) != wording
+                if not is_reworded:
+                    mismatches.unapplied.setdefault(motion, []).insert(0, amendment)
+            elif amendment not in standing and _wording(earlier) != wording:
+                at_annulment = await _draft_at(connection, private, attempts, annulled_at[amendment])
+                if _wording(at_annulment) == wording:
+                    mismatches.undone.setdefault(motion, []).insert(0, amendment)
     return mismatches
 
 

@@ -240,3 +240,31 @@ async def test_a_result_says_that_its_wording_rests_on_an_annulled_amendment(com
     await hold(await amendment.make("/annul", reason="Guests voted."), 6 if is_carried_again else 1)
     results = await boat.results()
     assert (results["undone_amendment"], results["unapplied_amendment"]) == (not is_carried_again, False)
+
+
+@pytest.mark.parametrize("was_applied", [False, True])
+async def test_a_rewording_for_another_amendment_is_not_blamed_on_an_annulled_one(committee, was_applied):
+    meeting = await committee.meeting()
+    dues = await committee.add_vote(meeting, title="Dues", questions=[motion("£60, due in May")])
+    amount = await committee.add_vote(meeting, questions=[motion("Make it £50")], amends=dues.id)
+    await hold(amount, 6)
+    if was_applied:
+        await dues.patch(questions=[motion("£50, due in May")])
+    await hold(await amount.make("/annul", reason="A miscount."), 1)
+    await hold(await committee.add_vote(meeting, questions=[motion("Make it June")], amends=dues.id), 6)
+    await dues.patch(questions=[motion("£60, due in June")])
+    [entry] = (await open_business(committee, meeting))["entries"]
+    assert (entry["kind"], entry["warnings"]) == ("vote", [])
+    await hold(dues, 7)
+    results = await dues.results()
+    assert (results["undone_amendment"], results["unapplied_amendment"]) == (False, False)
+
+
+async def test_an_amendment_that_a_later_one_reverses_is_not_called_unapplied(committee):
+    meeting = await committee.meeting()
+    dues = await committee.add_vote(meeting, title="Dues", questions=[motion("£60")])
+    for amount in ("£50", "£60"):
+        await hold(await committee.add_vote(meeting, questions=[motion(f"Make it {amount}")], amends=dues.id), 6)
+        assert await due(committee, meeting) == [("reword", dues.id, None)]
+        await dues.patch(questions=[motion(amount)])
+    assert await due(committee, meeting) == [("vote", dues.id, None)]
