@@ -9,7 +9,6 @@ from typing import Annotated, Literal
 import msgspec
 
 from ..ledger.format.frame import frame, frame_hash
-from .definitions.definition import CommonDefinition
 from .definitions.draft import ElectionDraft, contests_of
 from .definitions.question import Question
 
@@ -27,12 +26,11 @@ class MotionAnswer(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     subject: Annotated[str, msgspec.Meta(max_length=SUBJECT_LENGTH)] = ""
 
 
-def wording_hash(vote: ElectionDraft | CommonDefinition, question: Question) -> bytes:
-    """Hashes all the words of a motion. A draft and the definition that is made of it give the same hash."""
-    words = [vote.title, vote.description or "", question.text, question.full_text]
+def wording_hash(title: str, description: str, question: Question) -> bytes:
+    """Hashes all the words of a motion. The documents are no part of them, because they belong to the whole meeting."""
+    words = [title, description, question.text, question.full_text]
     options = frame("motion-options", *(option.encode() for option in question.options))
-    files = b"".join(attachment.digest for attachment in vote.attachments or ())
-    return frame_hash("motion-wording", *(text.encode() for text in words), options, files)
+    return frame_hash("motion-wording", *(text.encode() for text in words), options)
 
 
 def directions_digest(salt: bytes, text: str, answers: Iterable[MotionAnswer]) -> bytes:
@@ -49,15 +47,18 @@ def motion_id(
     `drafts` has all votes of the meeting, and `repeats` maps each repeat to the vote that it replaces.
     """
     draft = drafts[vote]
-    key = _question_keys(draft)[question]
+    keys = _question_keys(draft)
+    key = keys[question]
     first_round = bytes.fromhex(draft.first_round or "")
     continued = draft.continues[question] if draft.continues else question
     if first_round in drafts and continued is not None and continued < len(drafts[first_round].questions):
         return motion_id(drafts, repeats, first_round, continued)
     earlier = repeats.get(vote, b"")
     earlier_keys = _question_keys(drafts[earlier]) if earlier in drafts else []
-    if question < len(earlier_keys) or key in earlier_keys:
-        return motion_id(drafts, repeats, earlier, earlier_keys.index(key) if key in earlier_keys else question)
+    if key in earlier_keys:
+        return motion_id(drafts, repeats, earlier, earlier_keys.index(key))
+    if question < len(earlier_keys) and earlier_keys[question] not in keys:
+        return motion_id(drafts, repeats, earlier, question)
     return frame_hash("motion", vote, key.encode())[:16]
 
 

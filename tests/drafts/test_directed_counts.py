@@ -78,14 +78,14 @@ class Evening:
 
     async def prepare(self):
         for place in range(3):
-            questions = [self._question(f"{place}.{number}", number) for number in range(self.rng.randint(1, 3))]
+            questions = [self.question(f"{place}.{number}", number) for number in range(self.rng.randint(1, 3))]
             item = Item(f"Item {place}", questions)
             item.vote = await self.assembly.chair.add_vote({"title": item.title, "questions": questions})
             self.items.append(item)
         for member in self.represented[1:]:
             await self._fill_in_form(member, self.items)
 
-    def _question(self, name, number):
+    def question(self, name, number):
         options = ["Yes", "No", "Abstain"][: self.rng.choice([2, 3])]
         question = {"text": f"Motion {name}", "full_text": "Spend 100.", "method": "motion", "options": options}
         groups = {"groups": [self.holder.group]} if number and self.rng.random() < 0.5 else {}
@@ -107,16 +107,18 @@ class Evening:
         if self.rng.random() < 0.6:
             await self._reword(item)
             await self._fill_in_form(self.rng.choice(self.represented), [item])
+        if item is self.items[1]:
+            await self.assembly.organiser.attach(self.assembly.chair.meeting, "Auditors.pdf", b"%PDF-1.7 %%EOF")
         if self.rng.random() < 0.4:
             member = self.rng.choice(self.represented)
             await self.assembly.chair.exclude(item.vote, unb64(member.id), "It concerns her.")
             item.excluded.add(member)
-        await self._count(item, by_hand=by_hand)
+        await self.count(item, by_hand=by_hand)
         if is_repeated:
             item.vote = await self.assembly.annul(item.vote)
             if self.rng.random() < 0.4:
                 await self._reword(item)
-            await self._count(item, by_hand=self.rng.random() < 0.5)
+            await self.count(item, by_hand=self.rng.random() < 0.5)
 
     async def _reword(self, item):
         question = self.rng.choice(item.questions)
@@ -127,7 +129,7 @@ class Evening:
             question[part] += " At most."
         await self.assembly.organiser.amend(item.vote, {"title": item.title, "questions": item.questions})
 
-    async def _count(self, item, *, by_hand):
+    async def count(self, item, *, by_hand):
         self.habits = [{advice: self.rng.choice(ANSWERS) for advice in (*ANSWERS, "none")} for _ in item.questions]
         wishes, tally = await (self._show_hands(item) if by_hand else self._vote_by_phone(item))
         for number, count in enumerate(tally):
@@ -261,6 +263,27 @@ async def test_a_holder_who_follows_her_phone_gets_the_count_that_her_members_di
     repeated = rng.choice(evening.items)
     for item in evening.items:
         await evening.hold(item, by_hand=item is by_hand, is_repeated=item is repeated)
+    await assembly.chair.end()
+
+
+@pytest.mark.parametrize("is_retitled", [False, True])
+async def test_an_answer_holds_in_a_further_round_unless_that_is_reworded(town, is_retitled):
+    holder, member = [Owner(name, 1, "North") for name in "AB"]
+    assembly = await Assembly.begun(town, holder, [member])
+    evening = Evening(assembly, [member], Random(0), "open")
+    question = evening.question("1", 0) | {"rules": {"needs": ">=2/3", "further_rounds": [{"needs": ">1/2"}]}}
+    item = Item("Roof: stage 1", [question])
+    item.vote = await assembly.chair.add_vote({"title": item.title, "questions": item.questions})
+    [motion] = (await assembly.motions(item.vote)).values()
+    evening.forms[member][item, 0] = Line("no", item.words(0), motion)
+    await assembly.direct(member, [(motion, "no")])
+    await evening.count(item, by_hand=True)
+
+    item.vote = unb64((await assembly.organiser.second_round(item.vote))["id"])
+    if is_retitled:
+        item.title = "Roof: stage 1: at most 50"
+        await assembly.organiser.amend(item.vote, {"title": item.title})
+    await evening.count(item, by_hand=True)
     await assembly.chair.end()
 
 

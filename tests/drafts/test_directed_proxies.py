@@ -182,7 +182,7 @@ async def test_a_motion_keeps_its_id_and_an_outdated_form_is_refused(town):
 
     await vote.open()
     definition = decode_definition(unb64((await vote.get())["definition"]))
-    assert [b64(wording_hash(definition, asked)) for asked in definition.questions] == [
+    assert [b64(wording_hash(definition.title, "", asked)) for asked in definition.questions] == [
         new["wording"] for new in reworded
     ]
     repeat = await vote.make("/annul", reason="The phones were offline.")
@@ -190,6 +190,19 @@ async def test_a_motion_keeps_its_id_and_an_outdated_form_is_refused(town):
     assert [(new["id"], new["wording"], new["vote"]) for new in repeated] == [
         (new["id"], new["wording"], repeat.id) for new in reworded
     ]
+
+
+async def test_a_new_motion_in_a_repeat_does_not_take_the_id_of_one_that_has_moved_up(town):
+    residents = await Residents.called(town)
+    vote = await residents.committee.add_vote(residents.meeting, questions=[ROOF, MOTION])
+    roof, accounts = await motions(residents.ada, residents.meeting)
+    await vote.open()
+    repeat = await vote.make("/annul", reason="The roof was withdrawn.")
+    first, second = await repeat.contests()
+    await repeat.patch(contests=[second, first | {"id": "hall", "text": "That the hall be painted"}])
+    moved_up, hall = await motions(residents.ada, residents.meeting)
+    assert moved_up["id"] == accounts["id"]
+    assert hall["id"] not in (roof["id"], accounts["id"])
 
 
 async def test_the_open_business_warns_of_directed_ballots_that_would_be_lost(town):

@@ -1,7 +1,7 @@
 // What is signed to give a proxy, or to take it back (section 7). `turn` says how often the member's proxy was given or
 // taken back before.
 
-import { concat, u64, unhex, utf8 } from "./bytes.mjs";
+import { concat, u64, utf8 } from "./bytes.mjs";
 import { frame, frameHash } from "./frame.mjs";
 
 export const giving = (election, voter, holder, turn) => frame("proxy-given", election, voter, holder, u64(turn));
@@ -14,18 +14,12 @@ export const instructing = (election, voter, holder, turn, digest) =>
 
 /**
  * Hashes all the words of a motion, so that an answer can name the wording that its member saw.
- * @param {{title: string, description?: string, attachments?: {sha256: string}[]}} vote
+ * @param {{title: string, description?: string}} vote
  * @param {{text: string, fullText?: string, options: string[]}} question
  */
-export function wordingHash({ title, description, attachments }, { text, fullText, options }) {
+export function wordingHash({ title, description }, { text, fullText, options }) {
   const words = [title, description ?? "", text, fullText ?? ""].map((part) => utf8(part));
-  const files = concat(...(attachments ?? []).map(({ sha256 }) => unhex(sha256)));
-  return frameHash(
-    "motion-wording",
-    ...words,
-    frame("motion-options", ...options.map((option) => utf8(option))),
-    files,
-  );
+  return frameHash("motion-wording", ...words, frame("motion-options", ...options.map((option) => utf8(option))));
 }
 
 /** @param {Uint8Array} salt @param {string} text @param {{motion: Uint8Array, wording: Uint8Array, answer: string}[]} answers */
