@@ -216,10 +216,12 @@ def none_of_these_is_said_to_win_only_if_it_did(history):
             assert lead > 0 or (lead == 0 and "No eligible candidate did better" in text)
 
 
-def _first_reserves(question, decision):
+def _first_reserves(counts, decision):
     """Who has or shares the first place, as the documents read if they list reserves. Nobody if there is a caveat."""
+    question = counts[0].question
     listing = msgspec.structs.replace(question, rules=question.rules | {"reserves": 2})
-    text = " ".join(decision_sentences(catalogue("en"), listing, decision))
+    deciding = [counts[number - 1].question for number in {len(counts), *(seat.round for seat in decision.seats)}]
+    text = " ".join(decision_sentences(catalogue("en"), listing, decision, deciding))
     found = re.search(r"Reserves, in order: ([^,.]+)", text)
     return (
         set(found[1].split(" = "))
@@ -233,7 +235,7 @@ def _first_reserves(question, decision):
 def the_first_reserve_succeeds_whoever_leaves_unless_there_is_a_caveat(history):
     for number, decision in enumerate(history.states[-1]):
         counts = history.counts(number)
-        first = _first_reserves(counts[0].question, decision)
+        first = _first_reserves(counts, decision)
         if not first or history.edition != CURRENT:
             continue
         for holder, kind in product(sorted(seated(decision)), ("declined", "ineligible", "resigned")):

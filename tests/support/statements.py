@@ -23,8 +23,8 @@ def sentences(record, *kinds, language="en"):
     return lines_of(catalogue(language), only(statements_of(record, 0), *kinds))
 
 
-def decision_sentences(words, question, decision):
-    return lines_of(words, [verdict_statement(question, decision), *explanations(question, decision)])
+def decision_sentences(words, question, decision, rounds=()):
+    return lines_of(words, [verdict_statement(question, decision), *explanations(question, decision, rounds)])
 
 
 def ported(records, languages=("en",)):

@@ -74,7 +74,8 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
         yield state("figure", "lead", lead, *written)
     yield from amendment_statements(record, number)
     rulings = (between_lists(question, ruling) for ruling in record.rulings)
-    for statement in (*explanations(question, decision), *ruling_statements(rulings, number)):
+    rounds = [count.question for count in counts]
+    for statement in (*explanations(question, decision, rounds), *ruling_statements(rulings, number)):
         yield as_withdrawal(record, number, statement)
     yield from doubt_statements(record, number)
     yield from round_statements(record, number)

@@ -4,7 +4,7 @@ Without the `question`, candidates are taken to be people, and no reserves are l
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from ...voting.counting.seat_rules import is_recounted
 from ...voting.definitions.question import Question
@@ -105,13 +105,15 @@ def _open_seat_names(decision: Decision) -> list[str]:
     return [] if "" in held else list((Counter(decision.seat_names) - held).elements())
 
 
-def explanations(question: Question | None, decision: Decision) -> list[ResultStatement]:
-    """How the decision came about, where the count alone does not show it."""
+def explanations(
+    question: Question | None, decision: Decision, rounds: Sequence[Question] = ()
+) -> list[ResultStatement]:
+    """How the decision came about, where the count alone does not show it. `rounds`: the question as they put it."""
     phrases = [*_ties(decision), *_seating(decision), *_acceptances(decision)]
     if _rejects_candidate(decision):
         phrases.append(phrase("charts.seat.open"))
     if question:
-        phrases += _reserves(question, decision)
+        phrases += _reserves(question, decision, rounds)
     if len(decision.rounds) > 1:
         phrases.insert(0, phrase("decision.rounds", count=len(decision.rounds)))
     holders = holder_statements(decision) if question else ()
@@ -192,7 +194,7 @@ def _acceptances(decision: Decision) -> Iterator[Phrase]:
         yield phrase("decision.accepted", names=listed(accepted))
 
 
-def _reserves(question: Question, decision: Decision) -> Iterator[Phrase]:
+def _reserves(question: Question, decision: Decision, rounds: Sequence[Question]) -> Iterator[Phrase]:
     """Those who are tied share a place."""
     if not (reserves := listed_reserves(question, decision)):
         return
@@ -201,7 +203,7 @@ def _reserves(question: Question, decision: Decision) -> Iterator[Phrase]:
     yield phrase("decision.reserves", names=listed(dict.fromkeys(shared.get(name, name) for name in reserves), ", "))
     if question.rules.get("limits"):
         yield phrase("decision.reserves.limits")
-    if is_recounted(question):
+    if any(map(is_recounted, (question, *rounds))):
         yield phrase("decision.reserves.recount")
     yield from (_tie(tie, decision) for tie in ties)
 

@@ -24,7 +24,7 @@ from tests.support.decision_properties import (
 from tests.support.decisions import contest, random_contest
 from tests.support.histories import History, random_history, random_list_history
 
-RARE_SEEDS = (26840, 37458, 46534, 88587)
+RARE_SEEDS = (2700, 4296, 5787, 26840, 37458, 46534, 88587)
 
 
 @cache

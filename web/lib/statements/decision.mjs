@@ -100,15 +100,15 @@ function openSeatNames({ seats = [], seat_names: names = [] }) {
 
 /**
  * How the decision came about, where the count alone does not show it.
- * @param {Question} question @param {Decision} decision
+ * @param {Question} question @param {Decision} decision @param {Question[]} [rounds] The question as they put it.
  */
-export function explanations(question, decision) {
+export function explanations(question, decision, rounds = []) {
   const phrases = [
     ...openTies(decision),
     ...seating(decision),
     ...acceptances(decision),
     ...(rejectsCandidate(decision) ? [phrase("charts.seat.open")] : []),
-    ...reserves(question, decision),
+    ...reserves(question, decision, rounds),
   ];
   if (roundsHeld(decision) > 1) phrases.unshift(phrase("decision.rounds", { count: roundsHeld(decision) }));
   return [...holderStatements(decision), ...phrases.map((sentence) => state("reason", "decision", sentence))];
@@ -206,9 +206,9 @@ function* acceptances({ seats = [] }) {
 
 /**
  * Only if the organiser asked for reserves. Those who are tied share a place.
- * @param {Question} question @param {Decision} decision
+ * @param {Question} question @param {Decision} decision @param {Question[]} rounds
  */
-function* reserves({ method, rules = {} }, decision) {
+function* reserves({ method, rules = {} }, decision, rounds) {
   const wanted = Number(rules.reserves ?? (rules.replacement === "next" ? MOST_RESERVES : 0));
   const names = (decision.reserves ?? []).slice(0, wanted);
   if (decision.open_seats || !names.length) return;
@@ -222,7 +222,8 @@ function* reserves({ method, rules = {} }, decision) {
     names: listed([...new Set(names.map((name) => shared.get(name) ?? name))], ", "),
   });
   if (Array.isArray(rules.limits) && rules.limits.length) yield phrase("decision.reserves.limits");
-  if (isRecounted({ method, rules })) yield phrase("decision.reserves.recount");
+  if ([{ method, rules }, ...rounds].some((round) => isRecounted({ rules: {}, ...round })))
+    yield phrase("decision.reserves.recount");
   yield* ties.map((tie) => openTie(tie, decision));
 }
 

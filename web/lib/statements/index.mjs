@@ -61,7 +61,8 @@ function* decided(record, number) {
   if (lead) yield state("figure", "lead", lead, ...written);
   yield* amendmentStatements(record, number);
   const rulings = (record.rulings ?? []).map((ruling) => betweenLists(question, ruling));
-  for (const statement of [...explanations(question, decision), ...rulingStatements(rulings, number)])
+  const rounds = counts.map((count) => count.question);
+  for (const statement of [...explanations(question, decision, rounds), ...rulingStatements(rulings, number)])
     yield asWithdrawal(record, number, statement);
   yield* doubtStatements(record, number);
   yield* roundStatements(record, number);
