@@ -12,6 +12,7 @@ from ...reports.catalogue import catalogue
 from ...reports.record import ResultRecord, RulingView
 from ...reports.statements import subjects_of
 from ...reports.statements.decision import ruling_statement, verdict_statement
+from ...reports.statements.lists import between_lists
 from ...reports.statements.model import without
 from ...reports.statements.rounds import as_withdrawal
 from ...reports.wording import worded
@@ -84,7 +85,10 @@ def _ruling_line(ruling: RulingReport, record: ResultRecord | None) -> str:
     """An election that was not counted again has no record, but its rulings are listed too."""
     taken_back = {"reason": ruling.taken_back, "by": "", "at": None} if ruling.taken_back else None
     unstated = {"election": "", "number": 0, "by": "", "at": None}
-    statement = ruling_statement(msgspec.convert(asdict(ruling) | unstated | {"taken_back": taken_back}, RulingView))
+    view = msgspec.convert(asdict(ruling) | unstated | {"taken_back": taken_back}, RulingView)
+    if record and ruling.question < len(record.questions):
+        view = between_lists(record.questions[ruling.question], view)
+    statement = ruling_statement(view)
     text = worded(catalogue("en"), as_withdrawal(record, ruling.question, statement) if record else statement)
     return f"  ruling on question {ruling.question + 1} (entry {ruling.index}): {text}".replace("\n", " ")
 

@@ -7,6 +7,8 @@ import msgspec
 import pytest
 
 from ballot.people.results import result_sheet, result_text
+from ballot.replay.audit.report import RulingReport
+from ballot.replay.audit.show import _ruling_line
 from ballot.reports.catalogue import catalogue
 from ballot.reports.count import CountReport
 from ballot.reports.record import PollFacts, RulingView
@@ -152,3 +154,9 @@ def test_every_output_has_the_holders_and_the_lists_votes_and_none_has_a_margin(
             assert port["card"].count("seat filled") == len(decision.seats)
             assert len(re.findall("seat (vacant|undecided)", port["card"])) == decision.open_seats
         assert dict(row[:2] for row in next(report_of(record).tables()).rows) == votes
+
+
+def test_the_audit_names_the_lists_of_a_ruling_as_the_result_does():
+    tie = RulingReport(7, 0, "tie", ["A", "B"], ["B"], False, "", "")
+    line = _ruling_line(tie, closed("A B", [2, 2], ties="decide"))
+    assert line.endswith("The tie between list A and list B was decided for list B.")
