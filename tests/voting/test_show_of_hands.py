@@ -53,3 +53,15 @@ def test_it_leaves_nobody_a_phone():
 def test_one_order_signs_at_most_a_thousand_voters_in_the_order_of_their_ids():
     voters = [number.to_bytes(16) for number in range(2001)]
     assert in_batches(reversed(voters)) == [voters[:1000], voters[1000:2000], voters[2000:]]
+
+
+def test_whoever_was_marked_present_by_mistake_can_be_taken_off_once_the_vote_is_annulled():
+    ann, bob = VOTE.voters
+    annulment = c.AnnulVote(VOTE.election, VOTE.organiser, LIST.election, "A member was not there.")
+    ledger = Ledger(*VOTE.arriving(), BY_HAND)
+    refused(ledger, VOTE.retract(bob), "TookPart")
+    accepted(ledger, annulment)
+    accepted(ledger, VOTE.retract(bob))
+
+    ledger = Ledger(*VOTE.gathering(), VOTE.open(), VOTE.issue(ann), VOTE.close(), annulment)
+    refused(ledger, VOTE.retract(ann), "TookPart")

@@ -3,12 +3,12 @@
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
-from ..life_cycle import IN_MEETING
+from ..life_cycle import CANCELLED, IN_MEETING
 from ..state import Place, View, put
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
 from .meetings import has_come, meeting_of, require_no_open_vote, require_running
 from .messages import Cause, Command, Event, Id
-from .participation import has_voted
+from .participation import has_voted, has_voted_offline
 from .topic import Topic
 
 TOPIC = Topic(
@@ -46,9 +46,15 @@ def _participation_rows(cmd: RetractAttendance) -> list[Place]:
 
 
 def _voted_in_person(view: View, vote: bytes, eid: bytes, voter: bytes) -> bool:
-    """For themselves, or as the holder of a proxy."""
+    """Tells whether they voted for themselves, or as the holder of a proxy.
+
+    A show of hands ticks off whoever is marked as present, so a tick counts only while its vote stands.
+    """
     proxy = view.get(t.Proxy, vote, voter) or t.Proxy(vote, voter)
-    return bool(proxy.used or (has_voted(view, eid, voter) and not proxy.used_by))
+    election = election_of(view, vote)
+    is_void = bool(election.annulled_at) or election.status is CANCELLED
+    is_void_tick = is_void and has_voted_offline(view, eid, voter)
+    return bool(proxy.used or (has_voted(view, eid, voter) and not proxy.used_by and not is_void_tick))
 
 
 @decision(_member_rows, _participation_rows)
@@ -61,7 +67,7 @@ def retract(view: View, cmd: RetractAttendance, now_us: int) -> Decided:
     if max((election_of(view, vote).opened_at for vote, _ in cmd.votes), default=0) < progress.vote_opened_at:
         raise Denied("VoteRunning", "a vote was opened meanwhile: try again when it is closed")
     if any(_voted_in_person(view, vote, eid, cmd.voter) for vote, eid in cmd.votes):
-        raise Denied("TookPart", "this member has taken part in a vote, and so was there: mark them as gone")
+        raise Denied("TookPart", "this member counts in a vote: mark them as gone, or annul it if that was a mistake")
     return happens(AttendanceRetracted(command=cmd.command, election=cmd.election, voter=cmd.voter))
 
 
