@@ -79,7 +79,8 @@ replace() {
 
 # The gateways come first, because they route between the versions. Their own update_config replaces one at a time.
 deploy gateway
-nodes=$(sed -n 's/^  ledger\([0-9]*\):$/\1/p' swarm-stack.yml)
+# The first node comes last. It serves the pages, and new pages need routes that the older nodes lack.
+nodes=$(sed -n 's/^  ledger\([0-9]*\):$/\1/p' swarm-stack.yml | tac)
 for node in $nodes; do
     replace "postgres$node"
     replace "migrate$node"

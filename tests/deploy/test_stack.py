@@ -193,7 +193,7 @@ esac
 """
 
 
-def test_the_roll_takes_its_nodes_from_the_file_and_waits_for_their_migrations(tmp_path: Path) -> None:
+def test_the_roll_ends_with_the_node_that_serves_the_pages_and_waits_for_each_migration(tmp_path: Path) -> None:
     shutil.copytree(ROOT / "deploy", tmp_path / "deploy")
     (tmp_path / FILE.name).write_text(re.sub(r"(postgres|migrate|ledger)2", r"\g<1>4", TEXT))
     for name, script in {"docker": FAKE_DOCKER, "sleep": '#!/bin/sh\n[ "$1" != 1 ] || echo waiting\n'}.items():
@@ -201,7 +201,7 @@ def test_the_roll_takes_its_nodes_from_the_file_and_waits_for_their_migrations(t
         (tmp_path / name).chmod(0o755)
     environment = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
     printed = subprocess.check_output([tmp_path / "deploy" / "roll.sh"], env=environment, text=True, timeout=60)
-    steps = [(f"postgres{node}", f"migrate{node}", "waiting", f"ledger{node}") for node in (1, 4, 3)]
+    steps = [(f"postgres{node}", f"migrate{node}", "waiting", f"ledger{node}") for node in (3, 4, 1)]
     assert printed.split() == [*chain(*steps), "redis", "done"]
 
 
