@@ -159,7 +159,7 @@ class Operation:
         if "order" in self.takes:
             yield from ("OrderMissing", "BadOrder", "OrderOutOfTurn", "OrderExpired")
         if self.appends:
-            yield "TooLarge"
+            yield from ("TooLarge", "UpgradeNeeded")
         if self.limited:
             yield "TooManyRequests"
         if self.large:
