@@ -12,10 +12,11 @@ from msgspec.structs import replace
 from ballot.mail.letter import LANGUAGES
 from ballot.mail.results import result_paragraphs
 from ballot.people.results import result_sheet, result_text
-from ballot.reports.basis import DecidingCount, basis_in
+from ballot.reports.basis import Basis, DecidingCount, basis_in
 from ballot.reports.catalogue import catalogue
 from ballot.reports.record import BallotNotice, PollFacts, ResultRecord, RulingView, TakenBack, record_of_count
 from ballot.reports.statements import statements_of, subjects_of
+from ballot.reports.statements.count import paper_statements
 from ballot.reports.statements.model import StatementTopic, headline, only
 from ballot.reports.wording import lines_of, worded
 from ballot.voting.counting import NO_SEED, Tally
@@ -414,3 +415,17 @@ def test_a_spreadsheet_sets_the_heading_of_a_round_apart_from_the_next_sentence(
     sheets = [port["sheet"] for _, _, port in generated]
     sheets += [result_sheet(msgspec.to_builtins(record)).decode() for record, _, _ in generated]
     assert {mark for sheet in sheets for mark in re.findall(r"Result of round \d+ (.)", sheet)} == {"\N{EN DASH}"}
+
+
+def test_the_number_of_paper_ballots_is_not_claimed_for_the_figures_of_another_round():
+    record = motion([1], [1], {})
+    record = replace(record, tally=record.tally | {"paper": {"ballots": 4}})
+    with_runoff = replace(record, basis=[Basis([replace(record.signed_count(0), round=2, is_own=False)])])
+    keys = [[statement.key for statement in paper_statements(shown)] for shown in (record, with_runoff)]
+    assert keys == [["charts.paper.included"], ["charts.paper.included.rounds"]]
+    [ported_keys] = node.evaluate(
+        'import { paperStatements } from "./web/lib/statements/count.mjs";'
+        f"const records = {msgspec.json.encode([record, with_runoff]).decode()};"
+        "console.log(JSON.stringify(records.map((shown) => paperStatements(shown).map(({ key }) => key))));"
+    )
+    assert ported_keys == keys

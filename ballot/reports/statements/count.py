@@ -163,8 +163,13 @@ def _paper(record: ResultRecord, number: int, count: DecidingCount) -> Iterator[
 
 
 def paper_statements(record: ResultRecord) -> list[ResultStatement]:
-    """Says once for a whole election that its figures include the paper ballots."""
+    """Says once for a whole election that its figures include the paper ballots.
+
+    It gives no number if some figures are those of another round, which had its own.
+    """
     ballots = record.tally["paper"]["ballots"] if record.tally and "paper" in record.tally else 0
     if record.in_meeting or not ballots:
         return []
+    if any(not count.is_own for basis in record.basis for count in basis.counts):
+        return [state("figure", "paper", phrase("charts.paper.included.rounds"))]
     return [state("figure", "paper", phrase("charts.paper.included", count=ballots))]

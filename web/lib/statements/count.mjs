@@ -165,8 +165,15 @@ function* onPaper(record, number, { question, result, outcome: { paper, decimals
   );
 }
 
-/** Says once for a whole election that its figures include the paper ballots. @param {ResultRecord} record */
-export function paperStatements({ tally, in_meeting: inMeeting }) {
+/**
+ * Says once for a whole election that its figures include the paper ballots.
+ * It gives no number if some figures are those of another round, which had its own.
+ * @param {ResultRecord} record
+ */
+export function paperStatements({ tally, basis = [], in_meeting: inMeeting }) {
   const count = tally?.paper?.ballots;
-  return count && !inMeeting ? [state("figure", "paper", phrase("charts.paper.included", { count }))] : [];
+  if (!count || inMeeting) return [];
+  if (basis.some(({ counts = [] }) => counts.some(({ is_own: isOwn }) => !isOwn)))
+    return [state("figure", "paper", phrase("charts.paper.included.rounds"))];
+  return [state("figure", "paper", phrase("charts.paper.included", { count }))];
 }
