@@ -3,6 +3,8 @@
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+import msgspec
+
 from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.readable import EventFilter
 from ...voting.vote_links import amendments_among, links_among
@@ -30,19 +32,27 @@ class AmendmentMismatches(NamedTuple):
 async def amendment_mismatches(connection: Connection, private: PrivateReader, meeting: bytes) -> AmendmentMismatches:
     """Compares the wording of each motion with what it was when its amendments were opened."""
     votes = {vote.election: vote for vote in await queries.votes_of(connection, meeting)}
-    motions = amendments_among(list(votes))
-    carried = [amendment for amendment in motions if await _is_carried(connection, votes[amendment])]
     mismatches = AmendmentMismatches({}, {})
-    if not carried:
+    motions = amendments_among(list(votes))
+    if not any(votes[amendment].tally for amendment in motions):
         return mismatches
-    annulled_at = await corrections.annulled_at(connection, carried)
+    annulled_at = await corrections.annulled_at(connection, list(votes))
     drafts = await _newest_drafts(connection, private, list(votes.values()))
     predecessors = {vote: bytes.fromhex(draft.first_round) for vote, draft in drafts.items() if draft.first_round}
     predecessors |= links_among(votes, "repeats")
-    standing = {attempt for vote in carried if vote not in annulled_at for attempt in _attempts(vote, predecessors)}
-    # A motion may have been reworded for an earlier attempt of its amendment, which was annulled since.
+    origins = {vote: _attempts(vote, predecessors)[-1] for vote in votes}
+    carried = [amendment for amendment in motions if await _is_carried(connection, votes[amendment])]
+    standing = {origins[amendment] for amendment in carried if amendment not in annulled_at}
+    # A further round is part of its first round's decision, until it is annulled.
+    annulled_rounds = [vote for vote in annulled_at if drafts[vote].first_round and origins[vote] in motions]
+    carried += [vote for vote in annulled_rounds if _is_carried_by_count(votes[vote])]
+    # A motion may have been reworded for an earlier attempt of the same words, which was annulled since.
     opened_at = {
-        amendment: min(votes[vote].opened_at or 0 for vote in _attempts(amendment, predecessors) if vote in carried)
+        amendment: min(
+            votes[vote].opened_at or 0
+            for vote in _attempts(amendment, predecessors)
+            if vote in carried and _wording(drafts[vote]) == _wording(drafts[amendment])
+        )
         for amendment in carried
     }
     for motion, draft in drafts.items():
@@ -50,7 +60,7 @@ async def amendment_mismatches(connection: Connection, private: PrivateReader, m
         wording = _wording(draft)
         is_reworded = False  # Since any amendment that stands. A later one may have restored the first words.
         for amendment in sorted(carried, key=opened_at.__getitem__, reverse=True):
-            if motions[amendment] not in attempts:
+            if motions[origins[amendment]] not in attempts:
                 continue
             earlier = await _draft_at(connection, private, attempts, opened_at[amendment])
             if not earlier.questions:
@@ -59,7 +69,7 @@ async def amendment_mismatches(connection: Connection, private: PrivateReader, m
                 is_reworded = is_reworded or _wording(earlier) != wording
                 if not is_reworded:
                     mismatches.unapplied.setdefault(motion, []).insert(0, amendment)
-            elif amendment not in standing and _wording(earlier) != wording:
+            elif origins[amendment] not in standing and _wording(earlier) != wording:
                 at_annulment = await _draft_at(connection, private, attempts, annulled_at[amendment])
                 if _wording(at_annulment) == wording:
                     mismatches.undone.setdefault(motion, []).insert(0, amendment)
@@ -70,6 +80,11 @@ async def _is_carried(connection: Connection, amendment: ElectionRow) -> bool:
     """Tells whether its count carried it, even if that was annulled."""
     standings = (await decided(connection, amendment.election)).questions(amendment.election) if amendment.tally else ()
     return any(standing.decision.verdict == "carried" for standing in standings)
+
+
+def _is_carried_by_count(vote: ElectionRow) -> bool:
+    results = msgspec.json.decode(vote.tally)["questions"] if vote.tally else ()
+    return any(result.get("verdict") == "carried" for result in results)
 
 
 async def _newest_drafts(

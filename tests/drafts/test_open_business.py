@@ -268,3 +268,38 @@ async def test_an_amendment_that_a_later_one_reverses_is_not_called_unapplied(co
         assert await due(committee, meeting) == [("reword", dues.id, None)]
         await dues.patch(questions=[motion(amount)])
     assert await due(committee, meeting) == [("vote", dues.id, None)]
+
+
+async def test_a_motion_is_reworded_again_if_the_repeat_of_its_amendment_has_other_words(committee):
+    meeting = await committee.meeting()
+    dues = await committee.add_vote(meeting, title="Dues", questions=[motion("£60")])
+    amendment = await committee.add_vote(meeting, questions=[motion("Make it £50")], amends=dues.id)
+    await hold(amendment, 6)
+    await dues.patch(questions=[motion("£50")])
+    repeat = await amendment.make("/annul", reason="The sum was misheard.")
+    await repeat.patch(questions=[motion("Make it £40")])
+    await hold(repeat, 6)
+    assert await due(committee, meeting) == [("reword", dues.id, None)]
+    await hold(dues, 7)
+    assert (await dues.results())["unapplied_amendment"] is True
+
+
+@pytest.mark.parametrize("is_carried_again", [False, True])
+async def test_a_further_round_of_an_amendment_counts_as_that_amendment(committee, is_carried_again):
+    meeting = await committee.meeting()
+    dues = await committee.add_vote(meeting, title="Dues", questions=[motion("£60")])
+    question = motion("Make it £50", needs=">=2/3", further_rounds=[{"needs": ">1/2"}])
+    amendment = await committee.add_vote(meeting, questions=[question], amends=dues.id)
+    await hold(amendment, 4)
+    second = await amendment.make("/second-round")
+    entries = (await open_business(committee, meeting))["entries"]
+    assert [(entry["vote"], entry["warnings"]) for entry in entries] == [
+        (second.id, []),
+        (dues.id, [{"code": "amendment_waiting", "vote": second.id}]),
+    ]
+    await hold(second, 4)
+    await dues.patch(questions=[motion("£50")])
+    await hold(await second.make("/annul", reason="Guests voted."), 4 if is_carried_again else 1)
+    await hold(dues, 7)
+    results = await dues.results()
+    assert (results["undone_amendment"], results["unapplied_amendment"]) == (not is_carried_again, False)
