@@ -2,6 +2,7 @@
 
 import msgspec
 
+from ...projections.meetings import attendance
 from ...projections.roll import paper, proxies
 from ...projections.roll.electors import own_electors
 from ...voting.weight import as_number, joined
@@ -9,6 +10,7 @@ from ..plumbing.parse import B64
 from ..services import Services
 from ..signin.permissions import known_election, seen_election
 from ..views.members import member_views
+from ..views.minutes import representations
 
 
 class ProxyHand(msgspec.Struct, frozen=True):
@@ -23,7 +25,7 @@ class ProxyHand(msgspec.Struct, frozen=True):
 
 
 class ProxyHandList(msgspec.Struct, frozen=True):
-    """The absent members whose proxies the user holds, and who are ticked off to vote by hand, not on a slip."""
+    """The members whom the user represented when they were ticked off to vote by hand, not on a slip."""
 
     members: list[ProxyHand]
 
@@ -37,9 +39,13 @@ async def proxy_hands(services: Services, user: bytes, election: bytes) -> Proxy
             return ProxyHandList([])
         holders = [elector.voter for elector in await own_electors(connection, vote.meeting, user)]
         in_force = await proxies.in_force(connection, vote.meeting, holders)
-        absent = {proxy.voter for proxy in in_force if proxy.holder in holders and not proxy.is_present}
-        ticks = await paper.ticked(connection, election, vote.eid) if absent else []
-        ticks = [tick for tick in ticks if tick.voter in absent and not tick.slip]
+        givers = {proxy.voter for proxy in in_force if proxy.holder in holders}
+        ticks = await paper.ticked(connection, election, vote.eid) if givers else []
+        ticks = [tick for tick in ticks if tick.voter in givers and not tick.slip]
+        # The history is read only for members who have been there themselves.
+        if ticks and (attendees := await attendance.attendees_among(connection, vote.meeting, givers)):
+            represented = (await representations(connection, vote.meeting, [vote]))[election].offline
+            ticks = [tick for tick in ticks if tick.voter not in attendees or represented.get(tick.voter) in holders]
         members = await member_views(services, connection, vote.meeting, {tick.voter for tick in ticks})
 
     def hand(tick: paper.TickedRow) -> ProxyHand:

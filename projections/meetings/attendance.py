@@ -1,6 +1,6 @@
 """The comings and goings of a meeting. Tables keep only the newest of each member, so they are read from the log."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Literal, NamedTuple
 
 import msgspec
@@ -8,7 +8,7 @@ import msgspec
 from ...ledger.format.entry import parse
 from ...ledger.turns import in_turns
 from ...voting.attendance import Movement, Period
-from ..db.rows import Connection, select
+from ..db.rows import Connection, column, select
 from ..roll import paper
 from ..roll.replacements import newest_ids
 from . import meetings
@@ -81,6 +81,12 @@ class Representation(NamedTuple):
     entitled: dict[bytes, bytes]
     left_out: dict[bytes, bytes]
     offline: dict[bytes, bytes]
+
+
+async def attendees_among(connection: Connection, meeting: bytes, members: Collection[bytes]) -> set[bytes]:
+    """Returns those of the members who were marked as present at any time."""
+    query = "select voter from attendance where election = %b and voter = any(%b::bytea[])"
+    return set(await column(connection, query, (meeting, list(members))))
 
 
 async def representation(
