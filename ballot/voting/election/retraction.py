@@ -42,19 +42,24 @@ def _member_rows(said: RetractAttendance | AttendanceRetracted) -> list[Place]:
 def _participation_rows(cmd: RetractAttendance) -> list[Place]:
     pairs = ((t.Proxy.place(vote, cmd.voter), t.Participation.place(eid, cmd.voter)) for vote, eid in cmd.votes)
     votes = [t.Election.place(vote) for vote, _ in cmd.votes]
-    return [t.MeetingProgress.place(cmd.election), *votes, *(place for pair in pairs for place in pair)]
+    in_meeting = [t.MeetingProgress.place(cmd.election), t.Proxy.place(cmd.election, cmd.voter)]
+    return [*in_meeting, *votes, *(place for pair in pairs for place in pair)]
 
 
-def _voted_in_person(view: View, vote: bytes, eid: bytes, voter: bytes) -> bool:
-    """Tells whether they voted for themselves, or as the holder of a proxy.
+def _voted_in_person(view: View, cmd: RetractAttendance, vote: bytes, eid: bytes) -> bool:
+    """Tells whether the member voted for themselves, or as the holder of a proxy.
 
-    A show of hands ticks off whoever is marked as present, so a tick counts only while its vote stands.
+    A show of hands ticks off whoever is marked as present or is represented. So a tick proves nothing if its vote no
+    longer stands, or if the member has given a proxy.
     """
-    proxy = view.get(t.Proxy, vote, voter) or t.Proxy(vote, voter)
+    proxy = view.get(t.Proxy, vote, cmd.voter) or t.Proxy(vote, cmd.voter)
+    if proxy.used:
+        return True
+    if not has_voted_offline(view, eid, cmd.voter):
+        return has_voted(view, eid, cmd.voter) and not proxy.used_by
     election = election_of(view, vote)
-    is_void = bool(election.annulled_at) or election.status is CANCELLED
-    is_void_tick = is_void and has_voted_offline(view, eid, voter)
-    return bool(proxy.used or (has_voted(view, eid, voter) and not proxy.used_by and not is_void_tick))
+    given = view.get(t.Proxy, cmd.election, cmd.voter)
+    return not (election.annulled_at or election.status is CANCELLED or (given and given.holder))
 
 
 @decision(_member_rows, _participation_rows)
@@ -66,7 +71,7 @@ def retract(view: View, cmd: RetractAttendance, now_us: int) -> Decided:
     progress = view.get(t.MeetingProgress, cmd.election) or t.MeetingProgress(cmd.election)
     if max((election_of(view, vote).opened_at for vote, _ in cmd.votes), default=0) < progress.vote_opened_at:
         raise Denied("VoteRunning", "a vote was opened meanwhile: try again when it is closed")
-    if any(_voted_in_person(view, vote, eid, cmd.voter) for vote, eid in cmd.votes):
+    if any(_voted_in_person(view, cmd, vote, eid) for vote, eid in cmd.votes):
         raise Denied("TookPart", "this member counts in a vote: mark them as gone, or annul it if that was a mistake")
     return happens(AttendanceRetracted(command=cmd.command, election=cmd.election, voter=cmd.voter))
 
