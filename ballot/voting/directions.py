@@ -26,9 +26,9 @@ class MotionAnswer(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     subject: Annotated[str, msgspec.Meta(max_length=SUBJECT_LENGTH)] = ""
 
 
-def wording_hash(title: str, description: str, question: Question) -> bytes:
-    """Hashes all the words of a motion. The documents are no part of them, because they belong to the whole meeting."""
-    words = [title, description, question.text, question.full_text]
+def wording_hash(description: str, question: Question) -> bytes:
+    """Hashes the words of a motion. The title changes with each round, and documents belong to the whole meeting."""
+    words = [description, question.text, question.full_text]
     options = frame("motion-options", *(option.encode() for option in question.options))
     return frame_hash("motion-wording", *(text.encode() for text in words), options)
 

@@ -28,7 +28,6 @@ class MotionView(msgspec.Struct, frozen=True):
     question: int
     state: MotionState
     title: str
-    first_title: Annotated[str, doc("The title without the name of a further round, as `wording` hashes it.")]
     description: str
     text: str
     full_text: str
@@ -83,7 +82,6 @@ def _view(motion: AgendaMotion, excluded: set[bytes]) -> MotionView:
         question=motion.number,
         state=state,
         title=motion.draft.title,
-        first_title=motion.first_title,
         description=motion.draft.description,
         text=motion.question.text,
         full_text=motion.question.full_text,

@@ -10,7 +10,6 @@ from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.question import Question
 from ...voting.directions import MotionAnswer, motion_id, wording_hash
 from ...voting.events import HolderInstructed, ProxyDirected, read_private
-from ...voting.further_rounds.second_round import first_title
 from ...voting.vote_links import links_among
 from ..db.private import PrivateReader
 from ..db.rows import Connection
@@ -27,16 +26,12 @@ class Directions(NamedTuple):
 
 @dataclass(frozen=True)
 class AgendaMotion:
-    """The question with this `number` in the `vote`. Its repeats and further rounds have the same `id`.
-
-    `first_title` is the vote's title without the name of a further round, which is no rewording.
-    """
+    """The question with this `number` in the `vote`. Its repeats and further rounds have the same `id`."""
 
     id: bytes
     vote: ElectionRow
     draft: ElectionDraft
     number: int
-    first_title: str
 
     @property
     def question(self) -> Question:
@@ -44,7 +39,7 @@ class AgendaMotion:
 
     @property
     def wording(self) -> bytes:
-        return wording_hash(self.first_title, self.draft.description, self.question)
+        return wording_hash(self.draft.description, self.question)
 
 
 def motions_in(votes: Sequence[ElectionRow], drafts: Mapping[bytes, ElectionDraft]) -> Iterator[AgendaMotion]:
@@ -52,10 +47,9 @@ def motions_in(votes: Sequence[ElectionRow], drafts: Mapping[bytes, ElectionDraf
     repeats = links_among(drafts.keys(), "repeats")
     for vote in votes:
         draft = drafts[vote.election]
-        title = first_title(draft.title, draft.language, len(drafts)) if draft.first_round else draft.title
         for number, question in enumerate(draft.questions):
             if traits_of(question.method).is_motion:
-                yield AgendaMotion(motion_id(drafts, repeats, vote.election, number), vote, draft, number, title)
+                yield AgendaMotion(motion_id(drafts, repeats, vote.election, number), vote, draft, number)
 
 
 async def read_directions(

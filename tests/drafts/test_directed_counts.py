@@ -18,6 +18,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.paper import PaperBatch
 from tests.support import node
 from tests.support.directions import asking, motions
+from tests.support.drafting import refused
 from tests.support.holders import Assembly, Owner
 from tests.support.meetings import MOTION
 
@@ -41,7 +42,7 @@ class Item:
 
     def words(self, number):
         question = self.questions[number]
-        return self.title, question["text"], question["full_text"]
+        return question["text"], question["full_text"]
 
     def asks(self, number, owner):
         return owner.group in self.questions[number].get("groups", [owner.group])
@@ -266,29 +267,24 @@ async def test_a_holder_who_follows_her_phone_gets_the_count_that_her_members_di
     await assembly.chair.end()
 
 
-@pytest.mark.parametrize("is_retitled", [False, True])
-async def test_an_answer_holds_in_a_further_round_unless_that_is_reworded(town, is_retitled):
+async def test_an_answer_holds_in_a_further_round_whatever_its_title(town):
     holder, member = [Owner(name, 1, "North") for name in "AB"]
     assembly = await Assembly.begun(town, holder, [member])
     evening = Evening(assembly, [member], Random(0), "open")
     question = evening.question("1", 0) | {"rules": {"needs": ">=2/3", "further_rounds": [{"needs": ">1/2"}]}}
-    item = Item("Roof: stage 1", [question])
+    item = Item("Roof", [question])
     item.vote = await assembly.chair.add_vote({"title": item.title, "questions": item.questions})
     [motion] = (await assembly.motions(item.vote)).values()
     evening.forms[member][item, 0] = Line("no", item.words(0), motion)
     await assembly.direct(member, [(motion, "no")])
     await evening.count(item, by_hand=True)
-
     item.vote = unb64((await assembly.organiser.second_round(item.vote))["id"])
-    if is_retitled:
-        item.title = "Roof: stage 1: at most 50"
-        await assembly.organiser.amend(item.vote, {"title": item.title})
     await evening.count(item, by_hand=True)
     await assembly.chair.end()
 
 
 async def test_only_the_holder_is_told_whose_hands_she_raises_and_a_slip_is_no_hand(town):
-    holder, by_hand, on_slip, arriving, online = owners = [Owner(name, 2, "North") for name in "ABCDE"]
+    holder, by_hand, on_slip, arriving, leaving, online = owners = [Owner(name, 2, "North") for name in "ABCDEF"]
     assembly = await Assembly.begun(town, holder, owners[1:], "blind")
     vote = await assembly.chair.add_vote({"questions": [MOTION]})
 
@@ -297,12 +293,28 @@ async def test_only_the_holder_is_told_whose_hands_she_raises_and_a_slip_is_no_h
         return (await ask("GET", f"/elections/{b64(vote)}/proxy/hands"))["members"]
 
     assert await hands(holder) == []
+    await assembly.arrive(leaving)
     await assembly.open(vote)
     await assembly.cast(holder, vote, online.id, [[0]])
-    await assembly.organiser.tick_paper_voters(vote, [unb64(owner.id) for owner in (holder, by_hand, arriving)])
+    raising = (holder, by_hand, arriving, leaving)
+    await assembly.organiser.tick_paper_voters(vote, [unb64(owner.id) for owner in raising])
     await assembly.organiser.tick_paper_voters(vote, [unb64(on_slip.id)], slips=True)
     await assembly.arrive(arriving)
-    details = {"number": None, "name": "B", "email": None, "weight": 2, "group": "North"}
-    assert await hands(holder) == [{"id": by_hand.id} | details]
+    await assembly.chair.mark(unb64(leaving.id), present=False)
+    details = {"number": None, "email": None, "weight": 2, "group": "North"}
+    expected = [{"id": owner.id, "name": owner.name} | details for owner in (by_hand, arriving)]
+    assert await hands(holder) == expected, "it is whom she represented when the hands were raised"
     assert await hands(by_hand) == await hands(arriving) == []
     await assembly.organiser.cancel(vote)
+
+
+async def test_a_hand_that_a_holder_raised_does_not_prove_that_her_member_came(town):
+    holder, member = [Owner(name, 1, "North") for name in "AB"]
+    assembly = await Assembly.begun(town, holder, [member])
+    vote = await assembly.chair.add_vote({"questions": [MOTION]})
+    await assembly.open_by_hand(vote, [holder, member])
+    await assembly.arrive(member)
+    await assembly.chair.retract(unb64(member.id))
+    assert (await refused(assembly.chair.retract(unb64(holder.id)))).refusal == "TookPart"
+    await assembly.annul(vote)
+    await assembly.chair.end()

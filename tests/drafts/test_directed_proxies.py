@@ -182,9 +182,7 @@ async def test_a_motion_keeps_its_id_and_an_outdated_form_is_refused(town):
 
     await vote.open()
     definition = decode_definition(unb64((await vote.get())["definition"]))
-    assert [b64(wording_hash(definition.title, "", asked)) for asked in definition.questions] == [
-        new["wording"] for new in reworded
-    ]
+    assert [b64(wording_hash("", asked)) for asked in definition.questions] == [new["wording"] for new in reworded]
     repeat = await vote.make("/annul", reason="The phones were offline.")
     repeated = await motions(residents.ada, meeting)
     assert [(new["id"], new["wording"], new["vote"]) for new in repeated] == [

@@ -38,18 +38,9 @@ import { isNamed } from "./scheme/name.mjs";
 export const ANSWERS = ["yes", "no", "abstain"];
 
 /**
- * Returns the signed title. In a further round, the server may take an ending off it, which is the round's name.
- * @param {{title: string, first_round?: string}} definition @param {{title: string, first_title: string}} [motion]
- */
-function titleAsAnswered({ title, first_round: firstRound }, motion) {
-  const hasRoundName = firstRound && motion?.title === title && title.startsWith(motion.first_title);
-  return hasRoundName ? motion.first_title : title;
-}
-
-/**
  * Returns the ballots of the members whom a holder votes for, each with its member's directions.
  * @param {{id: string, definition: any}} vote With its signed definition, as `readDefinition` gives it.
- * @param {Pick<Schemas["MotionView"], "id" | "vote" | "question" | "title" | "first_title">[]} motions The meeting's.
+ * @param {{id: string, vote: string, question: number}[]} motions The meeting's.
  * @param {Member[]} members
  * @param {(member: string) => Schemas["ProxyView"] | undefined} proxyOf
  * @returns {ProxyBallot[]}
@@ -57,12 +48,11 @@ function titleAsAnswered({ title, first_round: firstRound }, motion) {
 export function proxyBallots({ id, definition }, motions, members, proxyOf) {
   /** @type {any[]} */
   const questions = definition.questions;
-  const subjects = questions.map((question, number) => {
-    const motion = motions.find((listing) => listing.vote === id && listing.question === number);
-    const title = titleAsAnswered(definition, motion);
-    const wording = base64url(wordingHash({ title, description: definition.description }, question));
-    return { number, motion: motion?.id, wording };
-  });
+  const subjects = questions.map((question, number) => ({
+    number,
+    motion: motions.find((motion) => motion.vote === id && motion.question === number)?.id,
+    wording: base64url(wordingHash(definition, question)),
+  }));
   /** @param {Member} member */
   const ballotOf = (member) => {
     const proxy = proxyOf(member.id);

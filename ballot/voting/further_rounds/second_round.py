@@ -194,7 +194,7 @@ def second_title(title: str, language: Language, number: int = 2) -> str:
     'Vorstand 2027: 4. Wahlgang'
     """
     name = _round_names(language, number)[-1]
-    first = first_title(title, language, number)
+    first = _first_title(title, language, number)
     is_sentence = unicodedata.category(first[-1:] or " ") in ("Po", "Pe")
     ending = f" ({name})" if is_sentence or language == "fr" else f": {name}"
     return title if len(first + ending) > MAX_TITLE else first + ending
@@ -207,7 +207,7 @@ def round_title(
 
     A title that names a question which is not asked again gives way to the first question that is.
     """
-    first = first_title(title, language, number)
+    first = _first_title(title, language, number)
     texts = [question.text for question in questions]
     is_left_out = any(as_title(question.text) == first for question in earlier if question.text not in texts)
     return second_title(as_title(texts[0]) if is_left_out else title, language, number)
@@ -217,8 +217,7 @@ def _round_names(language: Language, last: int) -> list[str]:
     return [NAME[language], *(NUMBERED[language].format(number) for number in range(3, last + 1))]
 
 
-def first_title(title: str, language: Language, number: int) -> str:
-    """Takes the name of any round up to this `number` off a title."""
+def _first_title(title: str, language: Language, number: int) -> str:
     for name in _round_names(language, number):
         title = title.removesuffix(f" ({name})").removesuffix(f": {name}")
     return title

@@ -41,7 +41,7 @@ EXAMPLES: dict[str, list[bytes]] = {
     "directions": [H32, b"Vote for Ada.", ID + H32 + b"no"],
     "motion": [ID, b"c1"],
     "motion-options": [b"Yes", b"No"],
-    "motion-wording": [b"Roof", b"", b"Shall we mend the roof?", b"", b"options"],
+    "motion-wording": [b"", b"Shall we mend the roof?", b"", b"options"],
     "named-holder": [H32, ID],
     "proxy-directions": [ID, ID, ID, u64(1), H32],
     "proxy-instructions": [ID, ID, ID, u64(1), H32],

@@ -13,12 +13,12 @@ export const instructing = (election, voter, holder, turn, digest) =>
   frame("proxy-instructions", election, voter, holder, u64(turn), digest);
 
 /**
- * Hashes all the words of a motion, so that an answer can name the wording that its member saw.
- * @param {{title: string, description?: string}} vote
+ * Hashes the words of a motion, so that an answer can name the wording that its member saw.
+ * @param {{description?: string}} vote
  * @param {{text: string, fullText?: string, options: string[]}} question
  */
-export function wordingHash({ title, description }, { text, fullText, options }) {
-  const words = [title, description ?? "", text, fullText ?? ""].map((part) => utf8(part));
+export function wordingHash({ description }, { text, fullText, options }) {
+  const words = [description ?? "", text, fullText ?? ""].map((part) => utf8(part));
   return frameHash("motion-wording", ...words, frame("motion-options", ...options.map((option) => utf8(option))));
 }
 
