@@ -90,7 +90,8 @@ async def _read_votes(
         name = row.election
         if statuses[name] is TALLIED and not family.questions(name):
             family = await decided(connection, name)
-        if drafts[name].first_round and (first_round := bytes.fromhex(drafts[name].first_round)) in motions:
+        first_round = bytes.fromhex(drafts[name].first_round or "")
+        if first_round in motions:  # A further round of an amendment amends the same motion.
             motions[name] = motions[first_round]
         vote = MeetingVote(
             id=b64(name),
