@@ -18,9 +18,9 @@ from ..voting.scheme import SCHEME_NAMES, import_from_scheme
 from .deps import Deps
 from .pages import help_pages, reference, static
 from .plumbing import metrics, middleware, openapi, problems
+from .plumbing.caching import Caching
 from .plumbing.describe import Operation, media_of, operations_of
 from .plumbing.limits import HELD, hold
-from .plumbing.middleware import Caching
 from .plumbing.parse import GONE, B64Converter, encode, read_json, read_query
 from .routes import (
     agenda,

@@ -13,7 +13,7 @@ from pathlib import Path
 from falcon import HTTPMethodNotAllowed
 from falcon.asgi import Request, Response
 
-from ..plumbing.middleware import GZIP_BITS, accepts, revalidate
+from ..plumbing.caching import GZIP_BITS, accepts, revalidate
 from ..plumbing.parse import READS
 from ..plumbing.problems import Refused
 from .manifest import INDEX

@@ -18,7 +18,7 @@ import brotli
 from falcon import HTTPMethodNotAllowed
 from falcon.asgi import Request, Response
 
-from ..plumbing.middleware import GZIP_BITS, LEAST_BYTES, accepts, revalidate
+from ..plumbing.caching import GZIP_BITS, LEAST_BYTES, accepts, revalidate
 from ..plumbing.parse import READS
 from ..plumbing.problems import Refused
 from .manifest import INDEX, PREFIX, Manifest, hash_of

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 
 from falcon.testing import create_asgi_req
 
-from ballot.http.plumbing.middleware import _packed, accepts
+from ballot.http.plumbing.caching import _packed, accepts
 from tests.support.services import StubLedger, ask
 
 DOCUMENT = "/api/openapi.json"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ballot.http.plumbing.middleware import LEAST_BYTES
+from ballot.http.plumbing.caching import LEAST_BYTES
 from tests.swarm.pages import MEDIA
 from tests.swarm.stack import ROOT
 
