@@ -91,7 +91,8 @@ function electionStatus(election, results) {
   const { status, concluded, on_paper: onPaper, roll_size: roll } = election;
   if (concluded) return { tag: t("status.final"), isGood: true, text: t("conclude.done") };
   const hasVotes = ["open", "closed", "published", "tallied"].includes(status);
-  const turnout = t(onPaper ? "status.voted.paper" : "status.voted", { count: votesIn(election), roll, onPaper });
+  const withOffline = election.meeting ? "status.voted.offline" : "status.voted.paper";
+  const turnout = t(onPaper ? withOffline : "status.voted", { count: votesIn(election), roll, onPaper });
   const ended = status === "tallied" && results?.ended;
   const time = ended ? t("status.ended", { time: moment(ended, election) }) : timeOf(election);
   const isFinal = ended && results.final && !results.disputed && !results.decision?.some(({ tie }) => tie);
