@@ -3,6 +3,7 @@
 
 import { conditionsOf, hasSimpleMajority, isRecounted, MAJORITY_RULES } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
+import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import {
@@ -22,7 +23,7 @@ import { newPart, spliced } from "./form.mjs";
 import { addRounds, majorityFields, quorumFields, quorumOf, readBack, roundFields } from "./majority.mjs";
 import { SHARING_RULES } from "./sharing.mjs";
 import { questionOf, tidyRules } from "./tidy.mjs";
-import { tieRules, tieSentence } from "./ties.mjs";
+import { hasStricterDefault, tieRules, tieSentence } from "./ties.mjs";
 
 /**
  * @import { Contest, Detail, Rules } from "./contest.mjs"
@@ -33,7 +34,7 @@ import { tieRules, tieSentence } from "./ties.mjs";
  * @property {(form: ContestForm) => unknown} [fields] Without any, it is only added or removed.
  * @property {string[]} [keys] All the rules that it sets.
  * @property {(contest: Contest) => boolean} [isUsed] By default, whether it has one of its keys.
- * @property {(form: ContestForm) => string} [summary] By default, what the ballot says about it.
+ * @property {(form: ContestForm) => unknown} [summary] By default, what the ballot says about it.
  * @property {(contest: Contest) => boolean} [isRequired] Whether it can only be changed, and not removed.
  * @property {boolean} [isInherited] A further round cannot change it.
  * @property {(form: ContestForm) => void} [remove] Whatever has to go besides its keys.
@@ -116,6 +117,12 @@ function tieFields(form) {
   });
 }
 
+/** @param {Contest} contest */
+function tieSummary(contest) {
+  const warning = hasStricterDefault(contest) ? notice({ kind: "warn", text: t("ties.default") }) : nothing;
+  return html`${tieSentence(contest)}${warning}`;
+}
+
 /** @type {Record<string, Rule>} */
 const RULES = {
   ...SHARING_RULES,
@@ -165,7 +172,7 @@ const RULES = {
     isRequired: isElection,
     add: setting({ ties: "decide" }),
     fields: tieFields,
-    summary: ({ contest }) => (isElection(contest) ? tieSentence(contest) : t("rule.ties.decide")),
+    summary: ({ contest }) => (isElection(contest) ? tieSummary(contest) : t("rule.ties.decide")),
   },
   seat_names: labelForEachSeat("seat_names"),
   terms: labelForEachSeat("terms"),
