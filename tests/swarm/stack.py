@@ -17,7 +17,7 @@ from ballot.local.cluster import Cluster, ClusterNode
 from ballot.local.ports import free_port
 from tests.release.machine import ROOT, copy_source, wheels
 
-from .docker import docker, inspect
+from .docker import DockerError, docker, inspect
 
 STACK, ORIGIN, NODES = "ballot", "swarm.example.org", (1, 2, 3)
 ROTATED = (("jwt", 0), ("data_key", 0), ("postgres", 2), ("tls", 3), ("signing", 1))
@@ -194,9 +194,13 @@ class Stack(Cluster):
             if time.monotonic() > deadline:
                 raise NotReady("the stack's containers do not go away")
             time.sleep(1)
-        ended = docker("ps", "--all", "--quiet", "--filter", mine).split()
-        if ended:
-            docker("rm", "--force", "--volumes", *ended)
+        while ended := docker("ps", "--all", "--quiet", "--filter", mine).split():
+            try:
+                docker("rm", "--force", "--volumes", *ended)
+            except DockerError:  # Swarm may be removing one of them too.
+                if time.monotonic() > deadline:
+                    raise
+                time.sleep(1)
         volumes = docker("volume", "ls", "--quiet", "--filter", mine).split()
         if volumes:
             docker("volume", "rm", *volumes)
