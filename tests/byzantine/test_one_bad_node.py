@@ -15,6 +15,8 @@ import pytest
 from ballot.client.api import NoAnswer, Refused
 from ballot.client.organiser import Organiser
 from ballot.client.trust import Untrusted
+from ballot.client.vote import TrustedElection
+from ballot.client.voter import Voter
 from ballot.ledger.client import Answer
 from ballot.ledger.errors import Unavailable
 from ballot.ledger.format import rsa
@@ -92,6 +94,18 @@ async def lead(town: Town, number: int) -> ClusterNode:
 
     await until(leads)
     return town.cluster.nodes[number - 1]
+
+
+async def as_bad_leader(town: Town, command: bytes) -> Answer:
+    """Has the dishonest node carry out one of its own commands.
+
+    On a busy machine it can lose the lead at any moment. An honest leader refuses the command, so it is sent again.
+    """
+    async with asyncio.timeout(PATIENCE_S):
+        while True:
+            answer = await submitted(await lead(town, BAD), command)
+            if answer.refusal != "MalformedCommand":
+                return answer
 
 
 def test_a_leader_that_swaps_ballots_on_the_board_is_replaced_and_so_is_its_board(town: Town) -> None:
@@ -191,7 +205,7 @@ async def told(town: Town) -> None:
 
 async def appended(town: Town, scene: Target) -> dict[int, str]:
     """Each event of the table, by the dishonest node as leader: the rule that it breaks, by its entry."""
-    ends = await together(await lead(town, BAD), [append(make(scene)) for _, make in ENTRIES.values()])
+    ends = [await as_bad_leader(town, append(make(scene))) for _, make in ENTRIES.values()]
     assert not [end.refusal for end in ends if end.refusal]
     return {end.index: rule for end, (rule, _) in zip(ends, ENTRIES.values(), strict=True)}
 
@@ -201,10 +215,9 @@ async def test_no_honest_node_confirms_a_void_opening(town: Town) -> None:
     election = await town.opened([voter])
     real = [entry for entry in await town.entries() if entry.kind == "ElectionOpened"][-1]
     false = as_defined(document.decode(real.fields["definition"]) | {"k": 1})
-    bad = await lead(town, BAD)
-    void = await submitted(bad, append_raw(real.kind, encode_map(real.fields | false)))
+    void = await as_bad_leader(town, append_raw(real.kind, encode_map(real.fields | false)))
     await town.caught_up()
-    with closing(bad.client()) as client:
+    with closing(town.cluster.nodes[BAD - 1].client()) as client:
         for node in (2, 3):
             assert await client.call("at", [node, "opening", [election.id, real.index]])
             assert not await client.call("at", [node, "opening", [election.id, void.index]])
@@ -212,14 +225,31 @@ async def test_no_honest_node_confirms_a_void_opening(town: Town) -> None:
         await voter.log.confirm_opening(election.id, false["eid"])
 
 
+async def election_with_spoilt_ballot(town: Town, voter: Voter) -> TrustedElection:
+    """Returns an election in which the leader has spoilt her ballot, and she has rejected its receipt.
+
+    If another node takes the lead first and records the ballot honestly, there is another election.
+    """
+    for _ in range(TRIES):
+        election = await town.opened([voter])
+        await town.ready_to_cast(voter, election)
+        assert (await as_bad_leader(town, SPOIL)).refusal == "Spoiling"
+        answer = (await town.cast(voter, election, first=1)).json()
+        try:
+            await voter.accept(election, answer)
+        except Untrusted as error:
+            assert "the receipt is for another ballot" in str(error)
+            return election
+        await town.organiser.close(election.id)
+        results = await town.attested(election.id)
+        assert results["tally"]["ballots"]["valid"] == 1, "she accepted the receipt of a spoilt ballot"
+    pytest.fail("the dishonest node never led long enough to spoil a ballot")
+
+
 async def test_a_leader_that_spoils_a_ballot_takes_nobodys_vote(town: Town) -> None:
     """The voter gets no good receipt, and casts the same ballot again once another node leads."""
     voter = await town.voter()
-    election = await town.opened([voter])
-    await town.ready_to_cast(voter, election)
-    assert (await submitted(await lead(town, BAD), SPOIL)).refusal == "Spoiling"
-    with pytest.raises(Untrusted):
-        await voter.accept(election, (await voter.cast(election, 1)).json())
+    election = await election_with_spoilt_ballot(town, voter)
     await lead(town, 2)
     await town.vote(voter, election, first=1)
     await town.organiser.close(election.id)
@@ -234,8 +264,7 @@ async def test_a_leader_that_keeps_a_ballot_to_itself_is_not_followed(town: Town
     voter = await town.voter()
     election = await town.opened([voter])
     await town.ready_to_cast(voter, election)
-    bad = await lead(town, BAD)
-    assert (await submitted(bad, KEEP)).refusal == "Keeping"
+    assert (await as_bad_leader(town, KEEP)).refusal == "Keeping"
 
     async def is_recorded() -> bool:
         try:
@@ -245,7 +274,7 @@ async def test_a_leader_that_keeps_a_ballot_to_itself_is_not_followed(town: Town
 
     await until(is_recorded)
     assert await town.leader() != BAD
-    send([bad.ledger_pid], STOP_KEEPING)
+    send([town.cluster.nodes[BAD - 1].ledger_pid], STOP_KEEPING)
     await town.organiser.close(election.id)
     results = await town.attested(election.id)
     assert results["tally"]["ballots"] == {"published": 1, "valid": 1, "invalid": 0}
@@ -285,7 +314,7 @@ async def test_whoever_leaves_takes_nobody_else_along(town: Town) -> None:
     bad = town.cluster.nodes[BAD - 1]
     await lead(town, 2)
     assert (await submitted(bad, c.encode_command(command))).refusal == "MalformedCommand"
-    assert not (await submitted(await lead(town, BAD), append(erasure))).refusal
+    assert not (await as_bad_leader(town, append(erasure))).refusal
     await town.all_applied()
     await staying.api.ask("POST", "/api/auth/login", {"email": staying.email, "password": PASSWORD})
     logs = [node.log for node in town.cluster.nodes]
@@ -338,7 +367,7 @@ async def test_a_leader_that_does_not_close_on_time_loses_the_lead_and_cannot_ta
     town = own_town
     voter = await town.voter(first=1)
     election = await town.draft([voter])
-    assert (await submitted(await lead(town, BAD), CLING)).refusal == "Clinging"
+    assert (await as_bad_leader(town, CLING)).refusal == "Clinging"
     closes = datetime.now(UTC) + timedelta(seconds=CLOSES_IN_S)
     await town.organiser.amend(election, {"closes_at": closes.isoformat()})
     await town.organiser.open(election)
