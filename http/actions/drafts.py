@@ -19,6 +19,7 @@ from ...voting import commands as c
 from ...voting.contests.across_votes import with_renamings_noted
 from ...voting.contests.checks import position_has_nominations
 from ...voting.contests.model import NO_NOMINATIONS, Nominations
+from ...voting.contests.moved_motions import with_motion_ids, with_recorded_ids
 from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_QUESTIONS
 from ...voting.definitions.draft import (
     BALLOT_FIELDS,
@@ -130,7 +131,7 @@ async def _amend(
 ) -> None:
     """The leader refuses an old version, because only it can tell that from a request that is sent again.
 
-    `keeps_form`: a draft of version 0.4 that has a call does not become contests, because some nodes run that version.
+    `keeps_form`: a draft of questions does not become contests, because some nodes run version 0.4.
     """
     row = await at_least_version(services, await services.ask(own_election, election, user), body.version or 0)
     before = await services.ask(services.draft, row)
@@ -143,6 +144,9 @@ async def _amend(
         for contest in body.contests or ():
             if not contest.nominations and nominated.accepted(contest):
                 raise position_has_nominations(contest.title)
+    if row.meeting and not row.is_meeting and not keeps_form:
+        body = with_motion_ids(body, before)
+        before = with_recorded_ids(before, body)
     after = await _changed(services, row, before, body, nominated)
     if changes_contests(body):
         after = await with_inherited_rules(services, after, before)

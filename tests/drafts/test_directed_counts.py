@@ -108,6 +108,7 @@ class Evening:
         if self.rng.random() < 0.6:
             await self._reword(item)
             await self._fill_in_form(self.rng.choice(self.represented), [item])
+        await self._rearrange(item)
         if item is self.items[1]:
             await self.assembly.organiser.attach(self.assembly.chair.meeting, "Auditors.pdf", b"%PDF-1.7 %%EOF")
         if self.rng.random() < 0.4:
@@ -129,6 +130,16 @@ class Evening:
         else:
             question[part] += " At most."
         await self.assembly.organiser.amend(item.vote, {"title": item.title, "questions": item.questions})
+
+    async def _rearrange(self, item):
+        """Sends the questions in the opposite order, without ids. Each member's answers move with their words."""
+        item.questions.reverse()
+        last = len(item.questions) - 1
+        for member, form in self.forms.items():
+            self.forms[member] = {
+                (own, last - number if own is item else number): line for (own, number), line in form.items()
+            }
+        await self.assembly.organiser.amend(item.vote, {"questions": item.questions})
 
     async def count(self, item, *, by_hand):
         self.habits = [{advice: self.rng.choice(ANSWERS) for advice in (*ANSWERS, "none")} for _ in item.questions]

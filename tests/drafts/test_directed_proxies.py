@@ -203,6 +203,34 @@ async def test_a_new_motion_in_a_repeat_does_not_take_the_id_of_one_that_has_mov
     assert hall["id"] not in (roof["id"], accounts["id"])
 
 
+@pytest.mark.parametrize("form", ["questions", "contests"])
+async def test_a_motion_keeps_its_id_when_a_list_without_ids_moves_it(town, form):
+    residents = await Residents.called(town)
+    hall = motion("That the hall be painted")
+    secretary = question("Secretary", "Colin", "Priya")
+    vote = await residents.committee.add_vote(residents.meeting, questions=[ROOF, MOTION, hall, secretary])
+    shown = {asked["text"]: asked for asked in (await vote.get())["questions"]}
+    parts = shown if form == "questions" else {own["text"]: own | {"id": ""} for own in await vote.contests()}
+    roof_id, accounts_id, hall_id = [own["id"] for own in await motions(residents.ada, residents.meeting)]
+
+    for questions, ids in (
+        ([MOTION, ROOF, hall, secretary], [accounts_id, roof_id, hall_id]),
+        ([secretary, ROOF, hall], [roof_id, hall_id]),
+        ([hall], [hall_id]),
+    ):
+        await vote.patch(**{form: [parts[asked["text"]] for asked in questions]})
+        assert (await vote.get())["questions"] == [shown[asked["text"]] for asked in questions]
+        assert [own["id"] for own in await motions(residents.ada, residents.meeting)] == ids
+
+
+async def test_questions_stay_questions_unless_a_motion_moves(town):
+    residents = await Residents.called(town)
+    offices = [question("Secretary", "Colin", "Priya"), question("Treasurer", "Di", "Eve")]
+    vote = await residents.committee.add_vote(residents.meeting, questions=[ROOF, *offices])
+    await vote.patch(questions=[ROOF, *reversed(offices), MOTION])
+    assert not (await vote.get()).get("question_ids")
+
+
 async def test_the_open_business_warns_of_directed_ballots_that_would_be_lost(town):
     residents = await (await Residents.called(town)).with_adas_proxy()
     committee = residents.committee
