@@ -26,8 +26,9 @@ async def drop_vote(services: Services, vote: ElectionRow, user: bytes) -> Answe
         try:
             return await on_newest_draft(services, lambda: _drop_unopposed(services, vote.election, user))
         except Refused as refused:
-            is_cancelled = (await services.ask(known_election, meeting.election)).status is CANCELLED
-            if refused.refusal != UPGRADE_NEEDED or (vote.rulings and not is_cancelled):
+            if refused.refusal != UPGRADE_NEEDED:
+                raise
+            if vote.rulings and (await services.ask(known_election, meeting.election)).status is not CANCELLED:
                 raise
     return await services.record(c.CancelElection(vote.election, user))
 

@@ -82,8 +82,7 @@ async def planned_reminders(connection: Connection, election: bytes) -> list[int
 
 async def annulled(connection: Connection, elections: Sequence[bytes]) -> set[bytes]:
     """Returns those of these votes that were annulled."""
-    query = "select election from corrections where election = any(%b::bytea[]) and kind = 'annulled'"
-    return set(await column(connection, query, (list(elections),)))
+    return set(await annulled_at(connection, elections))
 
 
 async def annulled_at(connection: Connection, elections: Sequence[bytes]) -> dict[bytes, int]:
