@@ -145,8 +145,9 @@ async def _amend(
             if not contest.nominations and nominated.accepted(contest):
                 raise position_has_nominations(contest.title)
     if row.meeting and not row.is_meeting and not keeps_form:
-        body = with_motion_ids(body, before)
         before = with_recorded_ids(before, body)
+        if body.contests:
+            body = replace(body, contests=with_motion_ids(body.contests, before))
     after = await _changed(services, row, before, body, nominated)
     if changes_contests(body):
         after = await with_inherited_rules(services, after, before)

@@ -15,18 +15,16 @@ from .from_questions import paired
 from .model import DraftContest
 
 
-def with_motion_ids(change: DraftChange, draft: ElectionDraft) -> DraftChange:
+def with_motion_ids(sent: Sequence[DraftContest], draft: ElectionDraft) -> list[DraftContest]:
     """Gives each contest without an id that of the draft's motion with the same text."""
-    if change.contests is UNSET or all(contest.id for contest in change.contests):
-        return change
-    contests = list(change.contests)
+    contests = list(sent)
     given = {contest.id for contest in contests}
     free = [contest for contest in contests_of(draft) if contest.id not in given and _is_motion(contest)]
     gaps = [number for number, contest in enumerate(contests) if not contest.id]
     for number, place in zip(gaps, _places([contests[number] for number in gaps], free), strict=True):
         if place is not None:
             contests[number] = replace(contests[number], id=free[place].id)
-    return replace(change, contests=contests)
+    return contests
 
 
 def with_recorded_ids(draft: ElectionDraft, change: DraftChange) -> ElectionDraft:
