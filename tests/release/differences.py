@@ -15,6 +15,7 @@ POSITIONS = re.compile(r"(.*_)?(at|us|index|version)|board_attested|seconds")
 """Numbers under these names are times, or places in the log."""
 UNORDERED = {"voters", "mail", "members", "proxies"}
 """Lists of people, which are in the order of their random ids."""
+AFTER_CLOSE = {"closed", "published", "tallied"}
 
 
 class Difference(NamedTuple):
@@ -88,9 +89,22 @@ def agree(expected, today):
     return not any(_fields(expected, today, ""))
 
 
+def _is_overtaken(request, earlier, today):
+    """Tells whether the count had got further on one server when it answered a close. Later requests show its end."""
+    answers = (earlier, today)
+    if "POST /api/elections/{}/close #" not in request or today is MISSING:
+        return False
+    if any(answer["status"] != 200 for answer in answers):
+        return False
+    statuses = {answer["body"]["status"] for answer in answers}
+    return len(statuses) > 1 and statuses <= AFTER_CLOSE
+
+
 def differences(earlier, today):
     """Both map the names of requests to their answers."""
     for request, answer in earlier.items():
+        if _is_overtaken(request, answer, today.get(request, MISSING)):
+            continue
         todays_answer = normalised(today.get(request, MISSING))
         for field in _fields(normalised(answer), todays_answer, ""):
             yield Difference(request, *field, todays_answer)

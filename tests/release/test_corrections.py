@@ -31,6 +31,17 @@ def test_a_request_that_is_no_longer_refused_has_its_status_and_fields():
         assert not passes("0.6.0", request, REFUSED, other)
 
 
+def test_only_the_answer_to_a_close_may_be_overtaken_by_the_count():
+    closed = {"status": 200, "body": {"status": "closed", "published": 0}}
+    published = {"status": 200, "body": {"status": "published", "published": 1}}
+    request = "third round: POST /api/elections/{}/close #1"
+    assert passes("0.6.0", request, closed, published)
+    assert passes("0.6.0", request, published, closed)
+    for other in (OPENED, BROKEN, published | {"status": 201}, closed | {"body": {"status": "closed", "published": 1}}):
+        assert not passes("0.6.0", request, closed, other)
+    assert not passes("0.6.0", "third round, counted: GET /api/elections/{} #1", closed, published)
+
+
 @pytest.mark.parametrize(
     ("release", "request_name", "field", "earlier", "expected", "others"),
     [
