@@ -44,6 +44,7 @@ settings.load_profile("any speed")
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--mutations", action="store_true", help="run each test again without the guards that it names")
     parser.addoption("--processor-time", type=int, metavar="N", help="list the N files that cost the most")
+    parser.addoption("--request-delay", type=int, default=0, metavar="MS", help="delay the API requests of every page")
 
 
 def pytest_configure(config: pytest.Config) -> None:
