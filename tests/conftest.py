@@ -110,7 +110,14 @@ async def _opened(test: Callable[..., Coroutine[Any, Any, None]], arguments: dic
 # Files that take longest begin first, so that no core is idle at the end. Each name is the beginning of a path.
 LONGEST = (
     *("stories/", "cluster/test_host", "chaos/", "byzantine/", "stateful/", "test_readme.py", "cluster/test_up.py"),
-    *("cluster/test_membership.py", "sim/", "replay/test_second_verifier.py", "fuzz/", "api/test_openapi.py", "bench/"),
+    *(
+        "cluster/test_membership.py",
+        "sim/",
+        "replay/test_second_verifier.py",
+        "fuzz/",
+        "api/plumbing/test_openapi.py",
+        "bench/",
+    ),
     *("web/test_booth.py", "web/test_console", "web/test_meeting", "web/test_chair.py", "web/test_devices.py"),
     *("web/test_reference.py", "web/test_mixnet_trustees.py"),
 )

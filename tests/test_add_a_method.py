@@ -14,8 +14,8 @@ from ballot.voting.seating.decision import decide_election
 from tests.support.decisions import contest
 from tests.support.guide import ROOT, try_section
 from tests.support.histories import random_history, random_list_history
+from tests.support.source_tree import product_code
 from tests.support.statements import record_of
-from tests.test_layout import product_code
 
 TRIED = """
 import msgspec

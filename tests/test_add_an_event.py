@@ -8,21 +8,25 @@ from tests.support.guide import try_section
 TRIED = """
 from pathlib import Path
 
+import pytest
+
 from ballot.http.plumbing.problems import REFUSALS
 from ballot.projections.elections.committee import ACTS
 from ballot.replay.corrections import correction_words
 from ballot.voting import commands as c
-from tests import test_declarations as declarations
-from tests.replay.test_second_verifier import both
 from tests.support.attacks import codes, corrections
+from tests.support.both_audits import both
 from tests.world.life import Life, refused
 from tests.world.log import seal_drafts
 
 # The generated files are current, and the pages have words for the event.
-declarations.test_the_generated_files_are_current()
-declarations.test_the_pages_have_words_for_every_act_and_correction()
-declarations.test_every_kind_and_meaning_has_a_caption("en")
-declarations.test_every_kind_and_meaning_is_in_one_group_that_has_a_name()
+checks = (
+    "test_the_generated_files_are_current",
+    "test_the_pages_have_words_for_every_act_and_correction",
+    "test_every_kind_and_meaning_has_a_caption[en]",
+    "test_every_kind_and_meaning_is_in_one_group_that_has_a_name",
+)
+assert pytest.main(["--import-mode=importlib", *(f"tests/test_declarations.py::{name}" for name in checks)]) == 0
 
 # The leader records it once, for an organiser, and only while the vote runs.
 life = Life()

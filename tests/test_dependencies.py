@@ -1,25 +1,16 @@
 """What the project is made of: packages pinned with the hashes of their files, and an audit that says what it did."""
 
-import configparser
 import re
 
 import pytest
 
-from tests.support.dependencies import CONSTRAINTS, LOCK, ROOT, differences, judge, pins, plain
+from tests.support.dependencies import CONSTRAINTS, LOCK, ROOT, asked_for, differences, judge, pins
 
 
 def test_every_package_is_pinned_with_the_hashes_of_its_files() -> None:
     for block in re.split(r"\n(?=\S)", LOCK.read_text().strip()):
         assert re.match(r"[A-Za-z0-9._-]+==\S+", block), block
         assert re.findall(r"--hash=sha256:[0-9a-f]{64}\b", block), block
-
-
-def asked_for(*extras: str) -> set[str]:
-    """What setup.cfg asks for, always and with these extras."""
-    parser = configparser.ConfigParser()
-    parser.read(ROOT / "setup.cfg", encoding="utf-8")
-    lists = [parser["options"]["install_requires"], *(parser["options.extras_require"][name] for name in extras)]
-    return {plain(re.split(r"[\[<>=!~ ]", line)[0]) for text in lists for line in text.split("\n") if line}
 
 
 def test_the_hashes_are_of_the_versions_in_constraints() -> None:

@@ -11,7 +11,7 @@ import pytest
 
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.definitions.draft import DraftBody, draft_of
-from tests.test_layout import module_name, product_code
+from tests.support.source_tree import module_name, product_code
 
 ROOT = Path(__file__).parents[1]
 PATTERNS = ("*.md", "web/*.md", "docs/**/*.md", "examples/*.md", "tests/*.md")

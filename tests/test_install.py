@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.test_dependencies import asked_for
-from tests.test_layout import needs_git
+from tests.support.dependencies import asked_for
+from tests.support.source_tree import needs_git
 
 ROOT = Path(__file__).parents[1]
 SERVER = ("falcon", "gunicorn", "psycopg", "redis", "jwt", "uvloop", "prometheus_client", "zxcvbn")

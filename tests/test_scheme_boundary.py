@@ -10,7 +10,7 @@ import pytest
 from ballot.voting import commands, events
 from ballot.voting.scheme import SchemeName, scheme_part
 from ballot.voting.state import TABLES
-from tests.test_layout import ROOT, imported, product_code, tree
+from tests.support.source_tree import ROOT, imported, product_code, tree
 
 SCHEMES = get_args(SchemeName)
 FOR_ONE_SCHEME = ("ballot/aliases/", "ballot/demo/", "ballot/drills/")

@@ -23,7 +23,7 @@ from ballot.ledger.store.vault import Vault
 from ballot.node.serve import http_command, node_command
 from ballot.voting import commands as c
 from tests.support.services import StubLedger, make_deps
-from tests.test_layout import ROOT, product_code, tree
+from tests.support.source_tree import ROOT, product_code, tree
 from tests.world.log import chain
 
 SECRET = "5ecret" * 5

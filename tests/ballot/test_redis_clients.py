@@ -11,9 +11,9 @@ import uvloop
 from redis.exceptions import RedisError
 
 from ballot.redis_clients import make_redis
+from tests.support.source_tree import product_code
 from tests.support.tcp_relay import TcpRelay
 from tests.support.waiting import PATIENCE_S
-from tests.test_layout import product_code
 
 pytestmark = pytest.mark.cluster
 

@@ -12,10 +12,10 @@ from ballot.ledger.format import rsa
 from ballot.replay.export.records import CheckpointRecord, EndRecord, EntryRecord, Record
 from ballot.voting.attestation import board_message
 from ballot.voting.definitions import document
-from tests.replay.test_elections import mended_log
 from tests.support.attacks import corrections, epochs
 from tests.support.attacks.attested import attested_log
 from tests.support.attacks.base import as_defined, flipped
+from tests.support.changed_logs import mended_log
 from tests.world.election import ELECTION, ORGANISER, ElectionLog
 from tests.world.keys import key, modulus
 from tests.world.log import Draft, Log

@@ -9,9 +9,9 @@ from ballot.replay.export.records import Record
 from ballot.replay.rebuild.memory import PublicState, entries_of
 from ballot.voting.definitions import document
 from ballot.voting.rules import asks, check
-from tests.replay.test_second_verifier import both
 from tests.support.attacks.base import again, as_defined, insert
 from tests.support.attacks.voters import another_start
+from tests.support.both_audits import both
 from tests.world.election import ELECTION, VOTERS, ElectionLog, claim, trustee_election_log
 from tests.world.keys import modulus
 from tests.world.log import OnlyWhatWasRead, State, seal_drafts

@@ -3,7 +3,6 @@
 An error there would end every node, at each start anew.
 """
 
-import asyncio
 import os
 from base64 import b64encode
 from collections.abc import Sequence
@@ -14,10 +13,8 @@ import pytest
 
 from ballot.ledger.decision import NewEvent
 from ballot.ledger.format.entry import Entry, encode_map
-from ballot.ledger.store.applier import Applier
 from ballot.projections.db.private import PrivateReader
 from ballot.projections.db.rows import column
-from ballot.projections.engine.machine import ElectionMachine
 from ballot.projections.erasure.personal import erasure_of
 from ballot.projections.jobs.tallying import ToCount
 from ballot.schemes.blind.projections.tallying import BlindTallying
@@ -26,7 +23,7 @@ from ballot.voting import events as e
 from ballot.voting.election.book import happens
 from ballot.voting.life_cycle import PUBLISHED
 from tests.support.stores import VAULT
-from tests.support.views import connect, rows, store
+from tests.support.views import apply, connect, rows, store
 from tests.world.life import Life
 from tests.world.log import chain
 
@@ -105,27 +102,6 @@ CHEATS = {
     ],
     "mail erased with nobody": [of_person(elections=[OPEN.election])],
 }
-
-
-async def apply(dsn: str, entries: Sequence[Entry]) -> None:
-    """Those of the entries that the tables do not have yet."""
-
-    async def read(first: int, last: int) -> Sequence[Entry]:
-        return entries[first - 1 : last]
-
-    async with await connect(dsn) as connection:
-        await store(connection, entries)
-    machine = ElectionMachine(dsn, VAULT)
-    applier = Applier(dsn, machine, read, lambda grown: None, lambda applied: None)
-    try:
-        await asyncio.gather(machine.open(), applier.open())
-        async with asyncio.TaskGroup() as group:
-            running = group.create_task(applier.run())
-            applier.advance(len(entries))
-            await applier.reached(len(entries))
-            running.cancel()
-    finally:
-        await asyncio.gather(machine.close(), applier.close())
 
 
 def after(events: Sequence[NewEvent]) -> list[Entry]:

@@ -10,7 +10,7 @@ from ballot.replay.rebuild.memory import PublicState, entries_of
 from ballot.voting.fold import fold
 from ballot.voting.rules import check
 from tests.byzantine.forgeries import forgeries
-from tests.replay.test_second_verifier import both
+from tests.support.both_audits import both
 
 pytestmark = pytest.mark.slow
 

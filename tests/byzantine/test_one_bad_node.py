@@ -35,7 +35,7 @@ from ballot.voting.events import PrivateErased
 from tests.byzantine.cheats import COMMANDS, ENTRIES, FRAMES, Target
 from tests.byzantine.dishonest import CLING, IGNORE, KEEP, SPOIL, STOP_KEEPING, append, append_raw
 from tests.chaos.machines import send
-from tests.cluster.test_operations import scrape
+from tests.support.api.streams import scrape
 from tests.support.attacks.base import as_defined
 from tests.support.held import logged
 from tests.support.ledgers import submitted

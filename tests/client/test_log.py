@@ -12,12 +12,9 @@ from ballot.client.api import NoAnswer, Public, Refused
 from ballot.client.trust import Fork, UnconfirmedRecovery, Untrusted
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64
-from ballot.ledger.format.members import Membership
-from ballot.ledger.format.succession import handover_fields
+from tests.support.changed_members import BODY, deceive, receipt, replace_all
 from tests.world.cluster import MemoryCluster, MemoryLine
-from tests.world.log import ORIGIN, node_record
 
-BODY = b"a ballot"
 REFUSALS = {"checkpoint": "NoCheckpoint", "proof": "BadRange", "entries": "BadParameter"}
 
 Says = Callable[[int, str], dict[str, Any]]
@@ -104,15 +101,6 @@ async def test_what_is_not_shown_is_not_believed(cluster: MemoryCluster, spoil: 
 # -- while the nodes change
 
 
-def replace_all(cluster: MemoryCluster) -> None:
-    for old, new in ((1, 4), (2, 5), (3, 6)):
-        cluster.replace(old, new)
-
-
-def receipt(cluster: MemoryCluster) -> bytes:
-    return cluster.receipt(cluster.append("BallotCast", {"election": bytes(16), "eid": bytes(32)}, BODY).index)
-
-
 def members_asked(line: MemoryLine) -> list[dict[str, list[str]]]:
     paths = [path for _, _, path, *_ in line.requests]
     return [parse_qs(urlsplit(path).query) for path in paths if path.startswith("/api/ledger/members")]
@@ -189,17 +177,6 @@ async def test_only_what_changed_up_to_the_checkpoint_counts_for_it(cluster: Mem
     index = await log.receipt(text, BODY)
     assert log.trust.succession.members == cluster.lists[3][1]
     assert log.trust.newest.size == index
-
-
-def deceive(cluster: MemoryCluster) -> MemoryCluster:
-    """What a lying node shows: the same log, in which it then put its own nodes in force."""
-    liar = MemoryCluster()
-    for entry in cluster.entries[1:]:
-        liar.append(entry.kind, entry.fields, entry.private)
-    strangers = Membership(ORIGIN, tuple(map(node_record, (7, 8, 9))))
-    announced = liar.announce(strangers).index
-    liar.enforce("NodeAdded", strangers, handover_fields(1, announced, liar.note(signers=[3])))
-    return liar
 
 
 async def test_honest_nodes_are_heard_beside_a_lying_one(cluster: MemoryCluster) -> None:

@@ -10,22 +10,10 @@ from ballot.client.account import Account
 from ballot.client.api import Api
 from ballot.http.deps import LIMITS
 from ballot.ledger.format.base64url import b64
-from tests.support.town import PASSWORD, Told, Town, refusal
+from tests.support.api.accounts import NEW, begun, post
+from tests.support.town import PASSWORD, Town, refusal
 
 pytestmark = pytest.mark.cluster
-
-NEW = "another password, long enough"
-
-
-async def post(town: Town, node: int, path: str, fields: dict[str, str], **headers: str) -> Told:
-    return await town.ask("POST", f"/api/auth/{path}", None, fields, node, **headers)
-
-
-async def begun(town: Town, what: str, email: str, node: int = 0, **more: str) -> dict[str, str]:
-    """A challenge and its code: all that is missing is to send them."""
-    told = await post(town, node, what, {"email": email, **more})
-    assert (told.status, set(told.json)) == (202, {"challenge", "expires_in", "sender"})
-    return {"challenge": told.json["challenge"], "code": await town.postbox.code(email.lower())}
 
 
 def session_of(account: Account) -> dict[str, str]:

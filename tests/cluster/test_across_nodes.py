@@ -5,7 +5,8 @@ import asyncio
 import pytest
 
 from ballot.ledger.format.base64url import b64
-from tests.cluster.test_api import QUESTION, stream
+from tests.support.api.streams import stream
+from tests.support.api.votes import QUESTION
 from tests.support.town import Town
 from tests.support.waiting import until
 

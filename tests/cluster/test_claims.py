@@ -7,7 +7,7 @@ import pytest
 
 from ballot.client.vote import TrustedElection
 from ballot.client.voter import Voter
-from tests.cluster.test_failover import outcome
+from tests.support.api.votes import outcome
 from tests.support.town import Town, refusal
 from tests.support.waiting import PATIENCE_S, POLL_S
 

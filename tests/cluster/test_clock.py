@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.replay.test_second_verifier import both
+from tests.support.both_audits import both
 from tests.support.ledgers import ballot_at
 from tests.support.town import running_town
 from tests.support.waiting import until

@@ -8,30 +8,16 @@ import pytest
 
 from ballot.client.account import Account
 from ballot.client.voter import Voter
-from ballot.ledger.format.entry import SALT_BYTES, parse
-from ballot.ledger.format.frame import u64
 from ballot.local.cluster import ClusterNode
-from tests.cluster.test_accounts import begun
+from tests.support.api.accounts import begun
+from tests.support.api.erasure import mailed
+from tests.support.api.stored import private_parts
 from tests.support.town import Town, refusal
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.cluster
 
 NEW = "a second password, long enough"
-
-
-def private_parts(node: ClusterNode) -> dict[int, tuple[str, bytes]]:
-    """Index to kind and opened bytes of every private part that this node's PostgreSQL holds."""
-    vault, found = node.settings.vault(), {}
-    with psycopg.connect(node.settings.dsn) as connection:
-        rows = connection.execute(
-            "select index, kind, header, public, sealed from ledger_private join ledger_entry using (index)",
-            binary=True,
-        )
-        for index, kind, header, public, sealed in rows:
-            digest = parse(header, public).private_digest
-            found[index] = kind, vault.open(sealed, u64(index) + digest)[SALT_BYTES:]
-    return found
 
 
 def rows_of(node: ClusterNode, user: bytes, tag: bytes) -> list[tuple[Any, ...]]:
@@ -93,16 +79,6 @@ async def test_the_casts_of_an_election_cancelled_while_open_leave_every_node(to
     assert await town.agrees()
     assert (await town.audit()).findings == []
     await town.organiser.cancel(other.id)
-
-
-async def mailed(town: Town, election: bytes) -> None:
-    """Returns when the mail to the roll has gone out."""
-
-    async def nothing_waits() -> bool:
-        counts = (await town.organiser.mailed(election))["counts"]
-        return not any(one["state"] in ("queued", "sending") for one in counts)
-
-    await until(nothing_waits)
 
 
 async def check_nodes(town: Town, gone: Voter, others: list[Voter], casts: list[int]) -> None:

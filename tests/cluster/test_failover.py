@@ -15,20 +15,15 @@ from ballot.local.ports import free_port
 from ballot.node.serve import node_command, stop_all
 from ballot.projections.jobs.mailing import BATCH
 from tests.chaos.machines import send, with_descendants
-from tests.cluster.test_mail import settled
-from tests.cluster.test_meetings import YES, called, hall_of, motion
+from tests.support.api.hall import YES, called, hall_of, motion
+from tests.support.api.mail import settled
+from tests.support.api.votes import outcome
 from tests.support.town import FRUIT, PASSWORD, Town, sealed
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.cluster
 
 MORE_THAN_A_BATCH = BATCH + 30
-
-
-async def outcome(town: Town, body: bytes, node: int) -> str:
-    """What one node says to a raw cast: the refusal's name, or "recorded" or "known"."""
-    told = await town.ask("POST", "/api/votes", body=body, node=node)
-    return {201: "recorded", 200: "known"}.get(told.status) or str(told.json["refusal"])
 
 
 async def test_casts_race_on_all_nodes_for_one_credential_and_exactly_one_wins(town: Town) -> None:

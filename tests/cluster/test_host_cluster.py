@@ -15,9 +15,18 @@ from ballot.client.api import Public
 from ballot.client.waiting import same_entry
 from ballot.ledger.format.base64url import b64
 from ballot.local.ports import hold_port
-from tests.cluster.test_host_monitoring import ask
 from tests.support.club import VOTERS, sitting
-from tests.support.hosting import ADMIN, BALLOT, Machine, Outside, backup_key, needs_partners, outside_world, wait_until
+from tests.support.hosting import (
+    ADMIN,
+    BALLOT,
+    Machine,
+    Outside,
+    ask,
+    backup_key,
+    needs_partners,
+    outside_world,
+    wait_until,
+)
 from tests.support.node import ROOT
 from tests.support.waiting import PATIENCE_S
 

@@ -7,8 +7,6 @@ import subprocess
 import sys
 from contextlib import contextmanager
 from pathlib import Path
-from urllib.error import HTTPError
-from urllib.request import ProxyHandler, Request, build_opener
 
 import pytest
 
@@ -16,7 +14,7 @@ from ballot.host import checks, doctor, mail_account
 from ballot.host.caddy import UNLOGGED
 from ballot.host.config import HostConfig, HostError
 from ballot.http.views.host import read_status
-from tests.support.hosting import ADMIN, NAME, SENDER, needs_partners, outside_world, wait_until
+from tests.support.hosting import ADMIN, NAME, SENDER, ask, needs_partners, outside_world, wait_until
 
 pytestmark = [pytest.mark.cluster, needs_partners]
 
@@ -28,16 +26,6 @@ from ballot.host import config, supervisor, upkeep
 config.HostConfig.site = {site!r}
 supervisor.CHORES_S = upkeep.PROXY_CHECK_S = upkeep.CLOSED_PROXY_CHECK_S = 0.5
 main()"""
-
-
-def ask(url, body=None):
-    """The status and the answer."""
-    request = Request(url, body and json.dumps(body).encode(), {"Content-Type": "application/json"})
-    try:
-        with build_opener(ProxyHandler({})).open(request) as answer:
-            return answer.status, answer.read()
-    except HTTPError as error:
-        return error.code, error.read()
 
 
 @contextmanager

@@ -14,6 +14,7 @@ from ballot.keys.rotate import rotate
 from ballot.ledger.format.checkpoint import CheckpointError, read_note, verify_note
 from ballot.ledger.format.members import membership_of
 from ballot.node.operator import rotate_node
+from tests.support.api.streams import scrape
 from tests.support.town import Town
 from tests.support.waiting import until
 
@@ -21,10 +22,6 @@ pytestmark = pytest.mark.cluster
 
 ROOT = Path(__file__).parents[2]
 UP = ("ballot_ledger_up", "ballot_redis_up", "ballot_postgres_up")
-
-
-async def scrape(town: Town, number: int) -> str:
-    return (await town.ask("GET", "/api/_diag/metrics", node=number - 1)).body.decode()
 
 
 def samples(text: str) -> dict[str, float]:

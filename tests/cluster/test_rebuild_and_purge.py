@@ -3,7 +3,6 @@
 import asyncio
 from types import SimpleNamespace
 
-import psycopg
 import pytest
 from redis.asyncio import Redis
 
@@ -11,9 +10,9 @@ from ballot.host.servers import node_settings
 from ballot.ledger.format.base64url import b64
 from ballot.mail.limits import MailLimits
 from ballot.mail.provider import Provider
-from ballot.projections.engine.rebuild import FOLDED, SUMS
-from tests.cluster.test_erasure import mailed, private_parts
-from tests.cluster.test_nominations import Called
+from tests.support.api.erasure import mailed
+from tests.support.api.nominations import Called
+from tests.support.api.stored import private_parts, query, tables
 from tests.support.club import sitting
 from tests.support.hosting import needs_partners, outside_world
 from tests.support.ledgers import ballot_at
@@ -32,12 +31,6 @@ PIECE = 24
 @pytest.fixture(scope="module")
 def server():
     yield from running_town(nodes=1, BALLOT_PURGE_S="1")
-
-
-def query(node, statement, *values):
-    with psycopg.connect(node.settings.dsn, autocommit=True) as connection:
-        cursor = connection.execute(statement, values or None)
-        return cursor.fetchall() if cursor.description else []
 
 
 def pieces_of(node, indexes):
@@ -105,14 +98,6 @@ async def test_nomination_mail_that_waits_survives_a_crash_and_is_sent_once(serv
     await call.stand(latecomer)  # Older news would be sent first.
     await until(lambda: server.letters("AGM", latecomer.email))
     assert [len(server.letters("AGM", member.email)) for member in call.members] == [2, 1, 1]
-
-
-def tables(node):
-    """Without those that a node's own jobs go on changing, and `enrolled_keys`, which every start fills anew."""
-    moving = {"commands", "ledger_applied", "ledger_tile", "offered_keys", "known_keys", "cluster_members"}
-    moving.add("event_index")  # It grows with every entry, also with the one that a restart appends.
-    names = {*FOLDED, *SUMS} - moving - {"enrolled_keys"}
-    return {name: query(node, f"select row::text from {name} as row order by 1") for name in names}
 
 
 async def test_a_rebuild_keeps_the_living_and_leaves_out_the_erased(server):

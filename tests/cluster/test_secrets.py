@@ -1,10 +1,8 @@
 """A whole life, and then a search for every secret that was used: in logs at their most talkative, and elsewhere."""
 
 import asyncio
-import base64
 import json
 import re
-from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -19,6 +17,7 @@ from ballot.ledger.format import rsa
 from ballot.schemes.blind.client.ballot import claim_fields, sign_claim
 from ballot.schemes.blind.voting.ballot import parse_ballot
 from tests.chaos.machines import with_descendants
+from tests.support.seen_secrets import Seen
 from tests.support.town import PASSWORD, Town
 
 pytestmark = pytest.mark.cluster
@@ -33,34 +32,6 @@ FORWARDED = {
 }
 NEW = "yet another password, as long"
 WRONG = "a guess that is nobody's password"
-
-
-class Seen:
-    """Every secret and everything personal that came by, by what it is."""
-
-    def __init__(self) -> None:
-        self.kept: dict[str, bytes] = {}
-
-    def add(self, what: str, secret: bytes | str) -> None:
-        self.kept[what] = secret.encode() if isinstance(secret, str) else secret
-
-    def found_in(self, text: bytes) -> set[str]:
-        return {what for what, spelling in self.spellings() if spelling in text}
-
-    def spellings(self) -> Iterator[tuple[str, bytes]]:
-        """As it is, as Python shows it, in hex and in both base64 alphabets; long ones also by a piece of them."""
-        for what, secret in self.kept.items():
-            pieces = [secret] if len(secret) <= 48 else [secret[at : at + 48] for at in (0, len(secret) // 2)]
-            for piece in pieces:
-                yield what, piece
-                yield what, repr(piece)[2:-1].encode()
-                if len(piece) >= 8:
-                    # Whole groups of three bytes, so that it does not matter what stands around them.
-                    for shift in range(3):
-                        inner = piece[shift : shift + (len(piece) - shift) // 3 * 3]
-                        yield what, base64.b64encode(inner)
-                        yield what, base64.urlsafe_b64encode(inner)
-                    yield what, piece.hex().encode()
 
 
 def logs(town: Town) -> dict[Path, bytes]:

@@ -7,9 +7,13 @@ import subprocess
 
 import pytest
 
-from tests.cluster.test_up import folder, up  # noqa: F401
+from tests.support.readme import (
+    ROOT,
+    environment,
+    folder,  # noqa: F401
+    up,
+)
 from tests.support.waiting import PATIENCE_S
-from tests.test_readme import ROOT, environment
 
 pytestmark = [
     pytest.mark.cluster,

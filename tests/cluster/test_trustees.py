@@ -16,7 +16,7 @@ from ballot.people import trustee_cli
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.schemes.blind.commands import trustee_key
 from ballot.schemes.blind.voting.trustee import enrolment_message
-from tests.cluster.test_api import stream
+from tests.support.api.streams import stream
 from tests.support.town import FRUIT, PASSWORD, Town, refusal
 from tests.support.waiting import PATIENCE_S
 from tests.world.keys import long_key

@@ -11,7 +11,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.replay.export.records import read_export
 from ballot.replay.rebuild.memory import entries_of
 from ballot.schemes.blind.voting.ballot import parse_ballot
-from tests.cluster.test_secrets import Seen
+from tests.support.seen_secrets import Seen
 from tests.support.town import Told, Town
 from tests.support.waiting import PATIENCE_S
 

@@ -11,66 +11,26 @@ import signal
 import socket
 import subprocess
 import sys
-import threading
 import time
 import urllib.error
 import urllib.request
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 import psycopg
 import pytest
 
-from ballot.local.cluster import Cluster, read_environment
+from ballot.local.cluster import read_environment
 from tests.chaos.machines import with_descendants
-from tests.support.shortcuts import shortcuts
+from tests.support.readme import check, up
+from tests.support.readme import folder as folder
 from tests.support.waiting import PATIENCE_S
-from tests.test_readme import ROOT, check, environment
 
 pytestmark = pytest.mark.cluster
 
 NODES = 3
-
-
-@pytest.fixture
-def folder() -> Iterator[Path]:
-    """Where PostgreSQL's user may go, which pytest's own folders do not allow when we are root."""
-    cluster = Cluster.temporary()
-    yield cluster.folder
-    cluster.remove()
-
-
-def command(folder: Path, *options: str) -> dict[str, Any]:
-    """How the README's command is run, with its data in this folder."""
-    # What it cannot remove when it is killed, the folders of its sockets, goes with the folder.
-    known = environment(folder) | shortcuts() | {"TMPDIR": str(folder)}
-    return {"args": [".venv/bin/ballot", "up", "--verbose", "--data", str(folder), *options], "cwd": ROOT, "env": known}
-
-
-@contextmanager
-def up(folder: Path, *options: str, console: list[str] | None = None) -> Iterator[tuple[subprocess.Popen[str], str]]:
-    """`ballot up` and what it prints once the cluster runs. Unless it was killed, it ends in order when told.
-
-    `console` gets the lines that it prints later.
-    """
-    process = subprocess.Popen(**command(folder, *options), stdout=subprocess.PIPE, text=True)
-    assert process.stdout is not None
-    try:
-        printed = ""
-        while "Ctrl-C" not in printed and (line := process.stdout.readline()):
-            printed += line
-        reader = threading.Thread(target=([] if console is None else console).extend, args=[process.stdout])
-        reader.start()
-        yield process, printed
-        process.terminate()
-        assert process.wait(PATIENCE_S) in (0, -signal.SIGKILL)
-        reader.join(PATIENCE_S)
-    finally:
-        process.kill()
-        process.wait()
-        process.stdout.close()
 
 
 def addresses(printed: str) -> list[str]:

@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from tests.ledger.test_scenarios import GUARDS, SCENARIOS
 from tests.support.guards import Guard
+from tests.support.scenario_guards import GUARDS, SCENARIOS
 
 ROOT = Path(__file__).parents[2]
 

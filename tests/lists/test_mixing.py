@@ -1,7 +1,6 @@
 """A list is mixed without losing a line, and without changing which of two similar lines comes first."""
 
 import json
-from statistics import correlation
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -10,16 +9,11 @@ from ballot.client.roll_pieces import change_pieces
 from ballot.lists.members import RollMember
 from ballot.lists.mixing import mixed_parts, related_members
 from tests.support import node
+from tests.support.lists import is_mixed
 
 EVAS = ["Eva Lund", "E. Lund", "Lund, Eva"]
 OFFICE = [{"number": str(number), "name": f"Member {number}", "email": "office@example.org"} for number in range(400)]
 CLUB = OFFICE + [{"number": "", "name": name, "email": "lund@example.org"} for name in EVAS]
-
-
-def is_mixed(places):
-    """Whether these numbers neither rise nor fall. Chance fails this less than once in a hundred million times."""
-    assert len(places) >= 60
-    return abs(correlation(range(len(places)), places)) < 6 / len(places) ** 0.5
 
 
 @given(st.lists(st.tuples(st.integers(0, 29), st.integers(0, 29))), st.integers(1, 40), st.binary(max_size=32))

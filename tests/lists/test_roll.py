@@ -5,9 +5,7 @@ import re
 from typing import Any
 
 import pytest
-from click.testing import CliRunner
 
-from ballot.cli import main
 from ballot.http.actions.roll_parsing import read_upload
 from ballot.http.plumbing.problems import Refused
 from ballot.lists import workbook
@@ -16,7 +14,7 @@ from ballot.lists.roll import read_roll
 from ballot.lists.sheet import SheetError
 from scripts import list_words
 from tests.support import lists, node, pasted_lists, untidy_lists
-from tests.support.lists import ROLLS, A, B
+from tests.support.lists import ROLLS, A, B, command
 
 CASES = lists.CASES | untidy_lists.CASES | pasted_lists.CASES
 OPTIONS = {role: f"--{role}-column" for role in ("email", "weight", "number", "name", "group")}
@@ -41,10 +39,6 @@ def test_the_api_reads_it(name: str) -> None:
         assert (voters, {one.line: one.cause for one in upload.refused}) == (case.voters, case.refused)
         members = [f"{m.number}|{m.name}|{m.email}|{m.weight}|{m.group}|{'/'.join(m.postal)}" for m in upload.members]
         assert case.members in (None, members)
-
-
-def command(data: bytes, *options: str) -> Any:
-    return CliRunner().invoke(main, ["organiser", "roll", "A" * 22, "-", "--check", "--json", *options], input=data)
 
 
 @every_case

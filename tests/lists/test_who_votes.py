@@ -14,9 +14,8 @@ from ballot.http.actions.roll_parsing import read_upload
 from ballot.lists.columns import Chosen
 from ballot.lists.comparison import RollEntry, compare
 from ballot.lists.roll import read_roll
-from tests.lists.test_roll import command
 from tests.support import node
-from tests.support.lists import A, B, C, workbook
+from tests.support.lists import A, B, C, command, workbook
 
 OPTIONS = {"ineligible": "--keep-ineligible", "per_group": "--per-group", "eligible": "--eligible-column"}
 ADA, BO, CY = "Ada Berg", "Bo Lind", "Cy Roy"

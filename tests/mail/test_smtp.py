@@ -1,61 +1,19 @@
 """Real SMTP against a real server: STARTTLS, a login, and what is certain after every way a delivery can end."""
 
-import asyncio
 import smtplib
 import ssl
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, cast
+from typing import Any
 
 import pytest
-from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import SMTP, AuthResult, Envelope, LoginPassword
 from aiosmtpd.smtp import Session as ServerSession
 
 from ballot.local.ports import free_port
-from ballot.mail.letter import Letter
-from ballot.mail.message import compose
 from ballot.mail.smtp import BadSmtpUrl, SmtpMailer, own_name, smtp_mailer
 from ballot.mail.transport import Delivery, MailDown
 from tests.support.certificate import self_signed
-
-MESSAGE = compose("ballot@example.org", "voter@example.org", Letter("Dots", ".\n..é\n", "<p>."), "name")
-
-
-class Server:
-    """What it answers, what it received."""
-
-    def __init__(self, rcpt: str = "250 ok", data: str = "250 ok", mail: str = "250 ok", drop: str = "") -> None:
-        self.rcpt, self.data, self.mail, self.drop = rcpt, data, mail, drop
-        self.received: list[bytes] = []
-
-    async def handle_MAIL(self, server: SMTP, session: object, envelope: Envelope, address: str, o: Any) -> str:  # noqa: N802
-        envelope.mail_from = address
-        return self._say(server, "mail")
-
-    async def handle_RCPT(self, server: SMTP, session: object, envelope: Envelope, address: str, o: Any) -> str:  # noqa: N802
-        envelope.rcpt_tos.append(address)
-        return self._say(server, "rcpt")
-
-    async def handle_DATA(self, server: SMTP, session: ServerSession, envelope: Envelope) -> str:  # noqa: N802
-        self.received.append(cast(bytes, envelope.content))
-        return self._say(server, "data")
-
-    def _say(self, server: SMTP, step: str) -> str:
-        if self.drop == step:
-            cast(asyncio.Transport, server.transport).abort()
-        return str(getattr(self, step))
-
-
-@contextmanager
-def serving(handler: Server, **options: Any) -> Iterator[int]:
-    controller = Controller(handler, hostname="127.0.0.1", port=free_port(), **options)
-    controller.start()
-    try:
-        yield controller.port
-    finally:
-        controller.stop()
+from tests.support.smtp import MESSAGE, Server, serving
 
 
 def send(port: int, tls: Any = "none", **login: str) -> Delivery:

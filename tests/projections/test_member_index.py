@@ -8,10 +8,9 @@ from ballot.lists.members import RollMember
 from ballot.projections.engine.machine import BY_KEY
 from ballot.projections.roll.member_index import _NAMESAKES, MemberIndex
 from ballot.voting import commands as c
-from tests.byzantine.test_applying import apply
 from tests.support.plans import rows_touched
 from tests.support.stores import VAULT
-from tests.support.views import connect
+from tests.support.views import apply, connect
 from tests.world.life import Ledger, Life
 
 pytestmark = [pytest.mark.cluster, pytest.mark.usefixtures("signatures_are_made_up")]

@@ -5,13 +5,13 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from ballot.replay.audit.report import FINDINGS, LEVELS, Finding, Report
-from tests.replay.test_second_verifier import told
 from tests.support import node
 from tests.support.attacks import ATTACKS, INSIDER, OUTSIDE, SILENT
 from tests.support.attacks.base import kind_at
 from tests.support.attacks.outside import STOPPED_WITH
 from tests.support.attacks.page import CATALOGUE, listed_findings, place_of, tables
 from tests.support.auditing import audited
+from tests.support.both_audits import told
 from tests.support.exporting import as_bytes
 from tests.world.election import ElectionLog
 

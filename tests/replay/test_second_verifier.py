@@ -1,14 +1,9 @@
 """The verifier in JavaScript, a port of the audit, finds what the audit finds."""
 
-from collections.abc import Set
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from tests.replay.test_elections import cancelled, mended_log
-from tests.replay.test_recovery import export, lost, recovered
-from tests.support import node
 from tests.support.attacks import ATTACKS, SILENT, acts, codes, corrections, epochs, named, rulings, waiting
 from tests.support.attacks.attested import BOARD, attested_log, only
 from tests.support.attacks.base import Export, edit
@@ -16,8 +11,9 @@ from tests.support.attacks.meetings import second_vote
 from tests.support.attacks.shares import shares_log
 from tests.support.attacks.verdicts import method_log, second_round, verdict_log
 from tests.support.attacks.voters import in_parts
-from tests.support.auditing import audited
-from tests.support.exporting import as_bytes
+from tests.support.both_audits import both
+from tests.support.changed_logs import cancelled, mended_log
+from tests.support.recovered_logs import export, lost, recovered
 from tests.world.coded import coded_log
 from tests.world.election import ElectionLog, trustee_election_log, weighted_log
 from tests.world.guests import guest_log
@@ -29,57 +25,6 @@ from tests.world.paper import coded_paper_log, paper_log
 from tests.world.proxies import proxy_log, proxy_meeting_log
 
 pytestmark = pytest.mark.slow
-
-CODES = (
-    "way",
-    "fingerprint",
-    "confirmed",
-    "codes_added",
-    "codes_replaced",
-    "proxies_given",
-    "proxies_used",
-    "codes_unsigned",
-)
-LEFT_OUT = {"silent_votes"}
-
-
-def both(
-    exports: dict[str, Export], tmp_path: Path, pin: bytes | None = None, organisers: Set[bytes] = frozenset()
-) -> list[dict[str, Any]]:
-    """What the verifier says of each export. Both must say the same."""
-    paths = [tmp_path / f"{number}.ballots" for number in range(len(exports))]
-    for path, made in zip(paths, exports.values(), strict=True):
-        path.write_bytes(as_bytes(made))
-    theirs = node.audits(paths, "" if pin is None else pin.hex(), [one.hex() for one in organisers])
-    ours = [audited(path.read_bytes(), genesis_hash=pin, organisers=organisers).to_json() for path in paths]
-    assert dict(zip(exports, map(told, ours), strict=True)) == dict(zip(exports, map(told, theirs), strict=True))
-    return theirs
-
-
-def told(report: dict[str, Any]) -> dict[str, Any]:
-    """What both must say, to the last number; words may differ."""
-    findings = sorted((one["index"], one["level"], one["name"], one["led_by"]) for one in report["findings"])
-    recoveries = [(one["index"], one["hash"], one["proven"]) for one in report["recoveries"]]
-    same = {
-        name: report[name] for name in ("passed", "entries", "checkpoints", "genesis", "root", "levels", "meetings")
-    }
-    first = report["first"] and (report["first"]["index"], report["first"]["level"])
-    elections = [election_of(election) for election in report["elections"]]
-    return same | {"findings": findings, "first": first, "recoveries": recoveries, "elections": elections}
-
-
-def election_of(election: dict[str, Any]) -> dict[str, Any]:
-    accounting = {name: number for name, number in election["accounting"].items() if name not in LEFT_OUT}
-    names = ("election", "eid", "status", "recounted", "disputed", "unheard", "paper", "decision", *CODES)
-    made = {
-        "accounting": accounting,
-        "corrections": list(election["corrections"]),
-        **{name: election.get(name) for name in ("unopposed", "rounds", "corrected_decision", "ending")},
-        "rulings": list(election["rulings"]),
-        "at_opening": list(election["at_opening"]),
-        "rejected_steps": list(election.get("rejected_steps", ())),
-    }
-    return {name: election[name] for name in names} | made
 
 
 def test_it_passes_what_the_audit_passes(log: ElectionLog, tmp_path: Path) -> None:

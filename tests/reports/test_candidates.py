@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from ballot.reports.candidates import candidate_changes, own_questions
 from ballot.reports.catalogue import catalogue
 from ballot.voting.contests.model import DraftCandidate
-from tests.voting.test_contests import board, called, drafted, nominee, saved
+from tests.support.contests import board, called, drafted, nominee, saved
 
 ADA, BO = nominee("Ada"), nominee("Bo")
 

@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from ballot.ledger.commands.queue import CommandQueue
 from ballot.projections.engine.leader_view import LeaderView
 from ballot.voting.rules import check
-from tests.ledger.test_scenarios import GUARDS
 from tests.support.guards import Guard, always, instead
+from tests.support.scenario_guards import GUARDS
 
 TRAPS = (
     *("trap-01-vote-before-durable", "trap-02-vote-forgotten", "trap-03-restart-forgets-terms"),

@@ -10,9 +10,9 @@ from ballot.client.organiser import Organiser
 from ballot.demo.trustees import make_key
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.mixnet.client.trustee import MixTrustee
-from tests.cluster.test_commands import QuickShell
 from tests.stateful.club import CHAIR, MOTION
 from tests.support.nominating import NAMES, Society
+from tests.support.shell import QuickShell
 from tests.support.town import refusal
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]

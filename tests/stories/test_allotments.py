@@ -17,16 +17,16 @@ from ballot.lists.members import RollMember
 from tests.stories import console, crowd, golden
 from tests.stories.people import confirm, press, says
 from tests.stories.stage import Stage
-from tests.stories.test_parents import de
+from tests.support.pages.chair import LAPTOP, hears
+from tests.support.pages.codes import make_file, saved
+from tests.support.pages.german import de
+from tests.support.pages.letters import typed
+from tests.support.pages.phones import WALL
 from tests.support.town import refusal
 from tests.web.controls import go
 from tests.web.desk import move_on
 from tests.web.result import open_rulings
 from tests.web.shots import device, flaws
-from tests.web.test_console_codes import make_file, saved
-from tests.web.test_desk_and_phones import LAPTOP, hears
-from tests.web.test_meeting import WALL
-from tests.web.test_voting_with_a_letter import typed
 
 pytestmark = pytest.mark.cluster
 

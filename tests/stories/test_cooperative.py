@@ -21,12 +21,12 @@ from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, review, says
 from tests.stories.size import IS_FULL_SIZE, minutes_name
 from tests.stories.stage import Stage
+from tests.support.pages.phones import RECORDED, WALL, motion
 from tests.support.paper import poppler
 from tests.support.waiting import PATIENCE_S
 from tests.web.controls import choose_from_menu
 from tests.web.desk import move_on
 from tests.web.shots import device, flaws
-from tests.web.test_meeting import RECORDED, WALL, motion
 from tests.world.keys import quick_ballot_key
 
 pytestmark = pytest.mark.cluster

@@ -12,12 +12,12 @@ from ballot.ledger.format.base64url import unb64
 from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, says
 from tests.stories.stage import Stage
+from tests.support.pages.chair import look
+from tests.support.pages.editor import picture
 from tests.support.waiting import until
 from tests.web.controls import choose_from_menu
 from tests.web.result import open_rulings
 from tests.web.shots import profile
-from tests.web.test_chair import look
-from tests.web.test_electing import picture
 
 pytestmark = pytest.mark.cluster
 

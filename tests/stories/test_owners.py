@@ -19,11 +19,11 @@ from ballot.schemes.open.voting.ballot import make_ballot
 from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, review, says
 from tests.stories.stage import Stage
+from tests.support.pages.booth import sign_in
+from tests.support.pages.phones import RECORDED, WALL, look, motion
 from tests.support.waiting import PATIENCE_S
 from tests.web.desk import move_on
 from tests.web.shots import device
-from tests.web.test_meeting import RECORDED, WALL, look, motion
-from tests.web.test_signin import sign_in
 
 pytestmark = pytest.mark.cluster
 

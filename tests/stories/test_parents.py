@@ -1,9 +1,6 @@
 """A parents' association votes in German, and nothing goes as planned."""
 
-import json
 from contextlib import asynccontextmanager
-from functools import cache
-from pathlib import Path
 
 import pytest
 from aiosmtpd.handlers import Mailbox
@@ -15,9 +12,10 @@ from ballot.voting.definitions.question import Question
 from tests.stories import console, crowd, golden
 from tests.stories.people import confirm, press, says
 from tests.support.lists import workbook
+from tests.support.pages.chair import look
+from tests.support.pages.german import de
 from tests.support.waiting import until
 from tests.web.shots import profile
-from tests.web.test_chair import look
 
 pytestmark = pytest.mark.cluster
 
@@ -37,17 +35,6 @@ MEMBERS = [
 ]
 NEWCOMER = ["Rita Neu", "rita@post.example"]
 BALLOT = [["Sabine Kurz"], ["Ayşe", "Bernd", "Dirk"], ["Ja"]]
-
-
-@cache
-def german():
-    files = (Path(__file__).parents[2] / "web/ui/messages/de").glob("*.json")
-    return {key: message for file in files for key, message in json.loads(file.read_text()).items()}
-
-
-def de(key, **values):
-    message = german()[key]
-    return (message if isinstance(message, str) else message["other"]).format(**values)
 
 
 @pytest.fixture(autouse=True)

@@ -19,9 +19,9 @@ from tests.stories.people import Person, confirm, press, review, says, vote
 from tests.stories.server_operator import Operator
 from tests.stories.stage import Stage
 from tests.stories.trustees import Trustee, agree_to_count, fingerprint_on
+from tests.support.pages.chair import look
+from tests.support.pages.editor import picture
 from tests.support.waiting import until
-from tests.web.test_chair import look
-from tests.web.test_electing import picture
 
 pytestmark = pytest.mark.cluster
 

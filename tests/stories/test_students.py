@@ -11,10 +11,10 @@ from ballot.voting.definitions.question import Question
 from tests.stories import console, crowd, golden
 from tests.stories.people import press, says
 from tests.support.minutes import minutes_text
+from tests.support.pages.chair import look
 from tests.web.console import signed_in
 from tests.web.result import open_rulings
 from tests.web.shots import profile
-from tests.web.test_chair import look
 
 pytestmark = pytest.mark.cluster
 

@@ -3,6 +3,7 @@
 The last needs an advisory service. Where none can be reached nothing was audited, and that is said, not passed over.
 """
 
+import configparser
 import json
 import re
 import subprocess
@@ -49,6 +50,14 @@ def judge(report: dict[str, Any]) -> tuple[int, list[str]]:
             fixed = ", ".join(advisory.get("fix_versions", [])) or "no version yet"
             known.append(f"{package['name']} {package['version']}: {advisory['id']}, mended in {fixed}")
     return audited, known
+
+
+def asked_for(*extras: str) -> set[str]:
+    """What setup.cfg asks for, always and with these extras."""
+    parser = configparser.ConfigParser()
+    parser.read(ROOT / "setup.cfg", encoding="utf-8")
+    lists = [parser["options"]["install_requires"], *(parser["options.extras_require"][name] for name in extras)]
+    return {plain(re.split(r"[\[<>=!~ ]", line)[0]) for text in lists for line in text.split("\n") if line}
 
 
 def main(pip_audit: str) -> int:

@@ -33,4 +33,4 @@ def try_section(heading: str, generator: str, check: str, copy: Path) -> None:
     # Python looks in the working directory first, and so not at the installed package.
     subprocess.run([sys.executable, "-m", generator], check=True, cwd=copy)
     checked = subprocess.run([sys.executable, "-c", check], capture_output=True, text=True, cwd=copy)
-    assert checked.returncode == 0, checked.stderr
+    assert checked.returncode == 0, checked.stdout + checked.stderr

@@ -22,6 +22,8 @@ from email.message import EmailMessage
 from mailbox import Maildir
 from pathlib import Path
 from typing import Any
+from urllib.error import HTTPError
+from urllib.request import ProxyHandler, Request, build_opener
 
 import msgspec
 import pytest
@@ -258,3 +260,13 @@ def store_backup(backups: Path, record: BackupRecord) -> Path:
     (backups / record.record_name).write_bytes(msgspec.json.encode(record))
     (backups / record.name).write_bytes(bytes(record.size))
     return backups / record.name
+
+
+def ask(url, body=None):
+    """The status and the answer."""
+    request = Request(url, body and json.dumps(body).encode(), {"Content-Type": "application/json"})
+    try:
+        with build_opener(ProxyHandler({})).open(request) as answer:
+            return answer.status, answer.read()
+    except HTTPError as error:
+        return error.code, error.read()

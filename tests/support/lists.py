@@ -4,9 +4,13 @@ from dataclasses import dataclass, field
 from datetime import date
 from io import BytesIO
 from pathlib import Path
+from statistics import correlation
 from typing import Any
 
 import openpyxl
+from click.testing import CliRunner
+
+from ballot.cli import main
 
 ROLLS = Path(__file__).parents[1] / "data" / "rolls"
 A, B, C, ADA, GRACE, JOAN = (f"{name}@example.org" for name in ("a", "b", "c", "ada", "grace", "joan"))
@@ -287,3 +291,13 @@ MEMBERS = {
     "a long name": naming(f"Name,Email\n{'A' * 201},{A}\nBo,{B}", f"|Bo|{B}|1||", refused={2: "long"}),
 }
 CASES = MEMBERS | FORMS | HEADINGS | WEIGHTS | ADDRESSES | WORKBOOKS
+
+
+def is_mixed(places):
+    """Whether these numbers neither rise nor fall. Chance fails this less than once in a hundred million times."""
+    assert len(places) >= 60
+    return abs(correlation(range(len(places)), places)) < 6 / len(places) ** 0.5
+
+
+def command(data: bytes, *options: str) -> Any:
+    return CliRunner().invoke(main, ["organiser", "roll", "A" * 22, "-", "--check", "--json", *options], input=data)

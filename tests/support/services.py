@@ -17,11 +17,18 @@ from ballot.http.signin.tokens import AccessTokens, TokenKey
 from ballot.ledger.client import Answer, LedgerClient
 from ballot.ledger.errors import Unavailable
 from ballot.ledger.format import rsa
+from ballot.ledger.format.frame import frame
 from ballot.ledger.store.vault import Vault
 from ballot.local.ports import free_port
 from ballot.mail.message import MailMessage
 from ballot.mail.transport import Delivery, MailSession
 from ballot.redis_clients import make_redis
+from ballot.schemes.blind.voting.ballot import cast_frame
+
+OCTETS, JSON, TEXT = (
+    {"Content-Type": media} for media in ("application/octet-stream", "application/json", "text/plain")
+)
+BODY = frame("ballot", cast_frame(bytes(32), bytes(256), bytes(32), bytes(384), b""), bytes(256))
 
 T = TypeVar("T")
 

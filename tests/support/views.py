@@ -1,14 +1,17 @@
 """The views in PostgreSQL, read and written as the node does."""
 
+import asyncio
 from collections.abc import Iterable, Sequence
 from typing import Any
 
 from psycopg import AsyncConnection
 
 from ballot.ledger.format.entry import Entry
+from ballot.ledger.store.applier import Applier
 from ballot.ledger.store.lane import Lane, Statement
 from ballot.ledger.store.table import LogTable
 from ballot.projections.db.rows import quoted
+from ballot.projections.engine.machine import ElectionMachine
 from ballot.projections.engine.projector import statements
 from ballot.voting.fold import fold
 from ballot.voting.state import Key
@@ -55,3 +58,24 @@ async def rows(connection: Connection) -> dict[str, dict[Key, dict[str, Any]]]:
         read = [dict(zip(columns, values, strict=True)) for values in await cursor.fetchall()]
         found[name] = {tuple(row[column] for column in table.key): row for row in read}
     return found
+
+
+async def apply(dsn: str, entries: Sequence[Entry]) -> None:
+    """Those of the entries that the tables do not have yet."""
+
+    async def read(first: int, last: int) -> Sequence[Entry]:
+        return entries[first - 1 : last]
+
+    async with await connect(dsn) as connection:
+        await store(connection, entries)
+    machine = ElectionMachine(dsn, VAULT)
+    applier = Applier(dsn, machine, read, lambda grown: None, lambda applied: None)
+    try:
+        await asyncio.gather(machine.open(), applier.open())
+        async with asyncio.TaskGroup() as group:
+            running = group.create_task(applier.run())
+            applier.advance(len(entries))
+            await applier.reached(len(entries))
+            running.cancel()
+    finally:
+        await asyncio.gather(machine.close(), applier.close())

@@ -8,18 +8,15 @@ import pytest
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ballot.voting import commands as c
-from ballot.voting import nomination_tables as n
 from ballot.voting.contests import checks
 from ballot.voting.contests.copies import Original, new_draft
 from ballot.voting.contests.from_questions import contest_of
-from ballot.voting.contests.model import Detail, DraftCandidate, DraftContest, Nominations, NominationTerms, Nominee
+from ballot.voting.contests.model import Detail, DraftCandidate, DraftContest, Nominations, NominationTerms
 from ballot.voting.contests.sources import BallotSources, StoredDraft
 from ballot.voting.counting import METHODS
 from ballot.voting.counting.traits import traits_of
 from ballot.voting.definitions.draft import (
     DraftChange,
-    ElectionDraft,
     amended,
     body_of,
     decode_draft,
@@ -31,47 +28,24 @@ from ballot.voting.definitions.draft import (
 )
 from ballot.voting.definitions.question import DefinitionError, Question
 from ballot.voting.definitions.unopposed import Unopposed, Vacancy
-from ballot.voting.election.book import Denied
-from ballot.voting.nominations import CallText, ContestLink, OpenPosition
+from ballot.voting.nominations import CallText, OpenPosition
 from ballot.voting.seating.decision import decide_election
 from tests.support import decisions
+from tests.support.contests import (
+    EMPTY,
+    ID,
+    board,
+    called,
+    decided,
+    drafted,
+    nominee,
+    opening,
+    refusal,
+    saved,
+    sources_of,
+)
 from tests.support.guards import fails_without, never
-from tests.voting.test_nominations import ADA, Called
-
-EMPTY, ID = ElectionDraft("AGM", [], 0, 0), bytes(16)
-
-
-def board(seats, *details, **fields):
-    return DraftContest(
-        "Board", id="n0", rules={"seats": seats}, nominations=NominationTerms(details=list(details)), **fields
-    )
-
-
-def nominee(name, **details):
-    return Nominee(f"id of {name}", name, f"member {name}", details=details)
-
-
-def called(*nominees, unopposed="elected"):
-    return Nominations({"n0": nominees}, unopposed)
-
-
-def saved(draft, nominations, **changes):
-    """Amended, stored, and read again."""
-    stored = decode_draft(encode_draft(amended(draft, DraftChange(**changes), nominations)))
-    return with_contests(stored, stored.contests, nominations)
-
-
-def drafted(contest, nominations):
-    draft = saved(EMPTY, nominations, contests=[contest])
-    encode_ballot(draft, 1)
-    return draft
-
-
-def decided(draft, **votes):
-    [question] = draft.questions
-    ballots = [((question.options.index(name),), count) for name, count in votes.items()]
-    [decision] = decide_election([decisions.contest(question, ballots)])
-    return sorted(seat.name for seat in decision.seats), decision
+from tests.support.nomination_call import ADA, Called
 
 
 def test_things_are_not_taken_for_the_people_whose_names_they_share():
@@ -284,26 +258,6 @@ def test_corrections_copies_and_files_keep_seats_votes_and_the_order_of_lists(me
 
 
 # -- the leader
-
-
-def sources_of(draft, *nominees, unopposed="elected", position=None):
-    """With a `position`, the call is one of version 0.4."""
-    text = CallText([position], unopposed) if position else CallText([], unopposed, contests=[ContestLink(ID, "n0")])
-    rows = [(n.Nomination(ID, 0, own.id.encode()), own) for own in nominees]
-    call = n.NominationCall(ID, closes_us=1, changes=1, is_on_ballot=True)
-    return BallotSources(ID, call, text, {ID: StoredDraft(draft, source=1)}, rows, 2)
-
-
-def refusal(command, sources):
-    try:
-        checks.check_command(command, sources)
-    except Denied as denied:
-        return denied.refusal.name
-    return ""
-
-
-def opening(document):
-    return c.OpenElection(ID, ID, document, b"", [], b"", [])
 
 
 @fails_without(checks._require_derived, never("differs"))

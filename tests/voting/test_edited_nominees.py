@@ -9,7 +9,7 @@ from ballot.voting.definitions.draft import encode_draft, with_contests
 from ballot.voting.definitions.question import About, DefinitionError, Question
 from ballot.voting.definitions.unopposed import Unopposed
 from ballot.voting.nominations import OpenPosition
-from tests.voting.test_contests import EMPTY, board, called, drafted, nominee, opening, refusal, saved, sources_of
+from tests.support.contests import EMPTY, board, called, drafted, nominee, opening, refusal, saved, sources_of
 
 ADA, BO, CY, DI = nominee("Ada", Firm="Acme"), nominee("Bo", Firm="Acme"), nominee("Cy"), nominee("Di")
 ALL = called(ADA, BO, CY, DI)

@@ -17,7 +17,7 @@ from ballot.voting.counting import NO_SEED, Tally
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.definitions.question import DefinitionError
 from ballot.voting.definitions.unopposed import Unopposed, Vacancy
-from tests.voting.test_contests import EMPTY, called, drafted, nominee, saved
+from tests.support.contests import EMPTY, called, drafted, nominee, saved
 
 
 def office(*names, title="Treasurer", rule="yes_no", write_ins=0, **rules):

@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from ballot.voting import tables as t
-from tests.voting.test_decide import refused
+from tests.world.life import refused
 from tests.world.next_vote import NextVote
 
 LIFE = NextVote()

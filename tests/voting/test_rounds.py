@@ -2,7 +2,6 @@
 
 from itertools import permutations
 
-import msgspec
 import pytest
 from msgspec.structs import replace
 
@@ -15,10 +14,7 @@ from ballot.voting.definitions.draft import DraftChange, amended, encode_draft
 from ballot.voting.definitions.unopposed import Unopposed
 from ballot.voting.further_rounds.rounds import CountedRound, chained, continues
 from ballot.voting.seating import workable
-from tests.replay.test_second_verifier import told
-from tests.support import node
-from tests.support.auditing import audited
-from tests.support.exporting import as_bytes
+from tests.support.both_audits import report as report
 from tests.support.guards import fails_without, instead, without
 from tests.world.election import ELECTION, ORGANISER, Voter
 from tests.world.rounds import Refused, Rounds, members, motion, office
@@ -26,27 +22,6 @@ from tests.world.rulings import coded_ruled_log
 
 CHAIR = office("Chair?", "Ada Bo Cy", needs=">1/2")
 NO_MAJORITY = {"Ada": 4, "Bo": 3, "Cy": 2}
-
-
-@pytest.fixture(scope="module")
-def report():
-    """What both audits say of an election."""
-    with node.running_verifier() as verify:
-
-        def report_on(log, election):
-            export = as_bytes(log.records())
-            ours = audited(export).to_json()
-            assert ours["findings"] == []
-            assert told(verify(export, None, ())) == told(ours)
-            [found] = [own for own in ours["elections"] if own["election"] == election.hex()]
-            assert [own["seats"] for own in found["decision"]] == [
-                msgspec.to_builtins(own.seats) for own in log.decisions(election)
-            ]
-            for before, after in log.foreseen_changes():
-                assert before == after
-            return found
-
-        yield report_on
 
 
 def changes(found, question=0):

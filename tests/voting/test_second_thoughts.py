@@ -3,7 +3,7 @@
 import pytest
 
 from ballot.voting import commands as c
-from tests.voting.test_rounds import report as report
+from tests.support.both_audits import report as report
 from tests.world.election import ORGANISER
 from tests.world.rounds import Refused, Rounds, members, office
 

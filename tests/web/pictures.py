@@ -17,14 +17,14 @@ from ballot.local.cluster import Cluster
 from tests.stories import console
 from tests.stories.people import Person, press, says
 from tests.stories.stage import Stage, staged
-from tests.stories.test_choir import Choir
+from tests.support.pages.chair import add_vote, save_vote
+from tests.support.pages.choir import Choir
+from tests.support.pages.codes import choose_way, print_letters
+from tests.support.pages.phones import RECORDED, arrive, vote
 from tests.web.controls import choose_from_menu, go
 from tests.web.ledger_picture import picture_the_ledger
 from tests.web.list_table import answer, use_column
 from tests.web.shots import browser, device
-from tests.web.test_chair import add_vote, save_vote
-from tests.web.test_console_codes import choose_way, print_letters
-from tests.web.test_meeting import RECORDED, arrive, vote
 
 FOLDER = Path(__file__).parents[2] / "docs" / "pictures"
 PLOTS = Path(__file__).parents[1] / "data" / "lists" / "plots.csv"

@@ -14,12 +14,12 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.attachment import MAX_ATTACHMENT_BYTES, PART_BYTES
 from ballot.voting.definitions.definition import decode_definition
 from ballot.voting.definitions.question import About, Question
-from tests.cluster.test_committee import seated
-from tests.cluster.test_meetings import motion
 from tests.stories.console import change
+from tests.support.api.accounts import seated
+from tests.support.api.hall import motion
+from tests.support.pages.editor import look
 from tests.support.town import FRUIT, refusal
 from tests.web.polls import Polls
-from tests.web.test_drafts import look
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

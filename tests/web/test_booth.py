@@ -3,26 +3,19 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from playwright.async_api import Page, Route, expect
+from playwright.async_api import Route, expect
 
 from ballot.ledger.format.base64url import b64
 from ballot.voting.definitions.question import Question
+from tests.support.pages.booth import COUNT_TAPS, END_LOGIN, tap_without
 from tests.support.town import FRUIT
+from tests.web.console import Hands
 from tests.web.polls import CASTS, HARBOUR, UNSENT, Polls, cast, choose, only_posts, recorded
 from tests.web.shots import SIZES, SMALL, flaws
-from tests.web.test_console import Hands
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 LATER = datetime(datetime.now(UTC).year + 1, 6, 18, 16, tzinfo=UTC)
-COUNT_TAPS = "globalThis.taps = 1; addEventListener('touchend', () => taps++)"
-"""The first was on the link in the mail."""
-END_LOGIN = """async (isTokenOld) => {
-  const login = JSON.parse(sessionStorage.login);
-  const body = JSON.stringify({ refresh_token: login.refresh });
-  await fetch("/api/auth/logout", { method: "POST", headers: { "Content-Type": "application/json" }, body });
-  if (isTokenOld) sessionStorage.login = JSON.stringify({ ...login, until: 0 });
-}"""
 KEEP_OUTDATED_RECEIPT = """async (election) => {
   const store = await (await import("/lib/client/store.mjs")).openStore("ballots");
   const recorded = { index: 9, signers: 1, servers: 1 };
@@ -53,14 +46,6 @@ async def test_seven_taps_and_one_a_choice_and_no_screen_has_a_flaw(polls: Polls
         assert await flaws(page) == []
         assert "Thank you for voting" in await page.inner_text(".recorded")
         assert await page.evaluate("taps") == 7 + 2
-
-
-async def tap_without(page: Page, lost: str, button: str = "button.main") -> None:
-    """A tap while these addresses cannot be reached, until the page says so."""
-    await page.route(lost, lambda route: route.abort())
-    await page.tap(button)
-    await page.wait_for_selector("text=No connection")
-    await page.unroute(lost)
 
 
 async def test_a_network_that_is_lost_at_each_step_is_told_and_the_same_ballot_goes_out_later(polls: Polls) -> None:

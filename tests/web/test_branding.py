@@ -10,10 +10,11 @@ from ballot.ledger.format.base64url import b64
 from ballot.people.code_letters import as_mail, letters_page
 from tests.support.links import mailed_link
 from tests.support.mail import text_of
+from tests.support.pages.letters import LONGEST, OUTSIDE, batch, letter
+from tests.support.paper import poppler
 from tests.support.town import refusal
 from tests.web.console import signed_in
 from tests.web.shots import device, flaws
-from tests.web.test_letters import LONGEST, OUTSIDE, batch, letter, poppler
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

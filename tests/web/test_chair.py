@@ -3,69 +3,30 @@
 import asyncio
 import csv
 import io
-import os
 import subprocess
 from contextlib import aclosing
 
 import pytest
 from playwright.async_api import expect
 
-from ballot.client.member import Attendee, OpenVote
+from ballot.client.member import Attendee
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.client.meeting_trustee import MeetingTrustee
-from tests.cluster.test_meetings import KeysInMemory, called, motion
 from tests.stories.console import adding, changing, count_by, done, retype
 from tests.stories.console import question as summary_of
+from tests.support.api.hall import KeysInMemory, called, motion
+from tests.support.pages.chair import add_vote, annul, hold, look, save_vote
+from tests.support.pages.club import club as club
+from tests.support.pages.codes import LATE, LIST, choose_way, give_file, make_file, saved, send_list
 from tests.support.waiting import PATIENCE_S
 from tests.web.controls import choose_from_menu, go
 from tests.web.desk import end_meeting, move_on
-from tests.web.shots import SIZES, flaws
-from tests.web.test_console import club as club
-from tests.web.test_console_codes import LATE, LIST, choose_way, give_file, make_file, saved, send_list
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 CHANGING = "main button:not(#more, #open-notes, #open-tellers, #open-addresses, .dialog-close, #items *)"
 """The buttons that do more than show something."""
 STATUTES, BOARD = "Shall the statutes change?", "Who shall chair?"
-
-
-async def look(page, name):
-    """Nothing is wrong with the screen, on a phone or a desktop. With SHOTS, its pictures go into that folder."""
-    for size in ("phone", "desktop"):
-        await page.set_viewport_size(SIZES[size]["viewport"])
-        assert await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), name
-        if folder := os.environ.get("SHOTS"):
-            await page.screenshot(path=f"{folder}/{name}-{size}.png", full_page=True)
-    assert await flaws(page) == []
-
-
-async def cast(member, option):
-    async with asyncio.timeout(PATIENCE_S), aclosing(member.follow()) as phone:
-        vote = await anext(news async for news in phone if isinstance(news, OpenVote))
-        await member.vote(vote, [[option]])
-
-
-async def hold(page, members, options):
-    await page.click(f"text=Open the vote for {len(members)} member")
-    await asyncio.gather(*map(cast, members, options))
-    await page.wait_for_selector(f"text=Voted: {len(members)} of {len(members)}")
-
-
-async def annul(page):
-    await page.click("#open-annul")
-    await page.fill("#annul-reason", "Something went wrong.")
-    await page.click("#annul [type=submit]")
-
-
-async def add_vote(page, text):
-    await page.click("text=Add a vote")
-    await page.fill("#text-0", text)
-
-
-async def save_vote(page):
-    await page.click("main form button.main")
-    await page.wait_for_selector(".agenda li")
 
 
 async def prepare(page, voters):

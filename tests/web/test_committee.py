@@ -4,9 +4,9 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import unb64
+from tests.support.pages.booth import sign_in
+from tests.support.pages.club import club as club
 from tests.web.shots import flaws
-from tests.web.test_console import club as club
-from tests.web.test_signin import sign_in
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -5,14 +5,14 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
 from ballot.voting.definitions.question import Question
-from tests.cluster.test_statutes import enrolled
 from tests.stories.console import changing, retype
 from tests.stories.console import question as summary_of
-from tests.voting.counting.test_conditions import HOUSES, NO, OWNERS, YES, motion, office
+from tests.support.api.roll import enrolled
+from tests.support.conditions import HOUSES, NO, OWNERS, YES, motion, office
+from tests.support.pages.chair import look
+from tests.support.pages.club import club as club
+from tests.support.pages.record import vote
 from tests.web.controls import choose_from_menu
-from tests.web.test_chair import look
-from tests.web.test_console import club as club
-from tests.web.test_record import vote
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -2,8 +2,6 @@
 
 import csv
 import itertools
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -11,48 +9,20 @@ from typing import Any
 import pytest
 from playwright.async_api import Route, expect
 
-from ballot.ledger.format.base64url import b64, unb64
-from ballot.voting.definitions.question import Question
+from ballot.ledger.format.base64url import unb64
 from tests.stories.console import SEND
 from tests.support.lists import CASES, A, B, workbook
+from tests.support.pages.club import Club, hold_a_key, numbers, open_key
+from tests.support.pages.club import club as club
 from tests.support.waiting import PATIENCE_S, until
-from tests.web.console import LOADED, Console, Hands, signed_in
+from tests.web.console import Console, Hands
 from tests.web.list_table import NEXT_STEP, answer, row_in, use_column
 from tests.web.result import result_action
-from tests.web.shots import SMALL, Pages, flaws
+from tests.web.shots import SMALL, flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
-CHAIR = Question("Who shall chair?", "irv", ["=Ada", "Grace", "Katherine"], 3)
 DRAFT = ["about", "questions", "voters", "trustees", "dates", "documents", "summary", "review"]
-PASSPHRASE = "four words nobody guesses"  # noqa: S105
-
-numbers = itertools.count(1)
-
-
-class Club(Pages):
-    """An organiser who is signed in, and drafts to work on."""
-
-    async def draft(self, *voters: str) -> str:
-        """The id of a draft that could be opened, once there are voters."""
-        about = {"audience": "everyone", "organised_by": "Rowing club", "contact": "sue@example.org"}
-        election = await self.town.organiser.draft(f"Board {next(numbers)}", [CHAIR], **about, late_voters=True)
-        if voters:
-            await self.town.organiser.upload_roll(election, voters)
-        await self.town.caught_up()
-        return b64(election)
-
-    @asynccontextmanager
-    async def hands(self, path: str, account: Any = None, **more: Any) -> AsyncIterator[Hands]:
-        """The organiser, or somebody else, in a browser of their own. The `console` fixture is much quicker."""
-        async with self.at(path, script=signed_in(account or self.town.organiser_account), **more) as page:
-            await page.wait_for_selector(LOADED)
-            yield Hands(page)
-
-
-@pytest.fixture(scope="module")
-def club(pages: Pages) -> Club:
-    return Club(pages.town, pages.chromium)
 
 
 async def test_a_new_election_is_written_down(club: Club, console: Console) -> None:
@@ -237,19 +207,6 @@ async def test_the_vote_opens_with_one_button_and_voters_can_be_reminded_at_once
         await sue.page.wait_for_selector(".notice.good")
 
 
-async def hold_a_key(tess: Hands, folder: Path) -> None:
-    """A trustee makes a key on the page, and tests the file."""
-    await tess.write("#passphrase", PASSPHRASE)
-    await tess.write("#again", PASSPHRASE)
-    async with tess.page.expect_download() as download:
-        await tess.press("main .actions button.main")
-    await (await download.value).save_as(folder / "key.pem")
-    await tess.page.wait_for_selector("#file")
-    assert await flaws(tess.page) == []
-    await open_key(tess, folder)
-    await tess.page.wait_for_selector("text=Your key works.")
-
-
 async def sign_in(club: Club, somebody: Hands, email: str) -> None:
     await somebody.write("#email", email)
     await somebody.page.keyboard.press("Enter")
@@ -257,12 +214,6 @@ async def sign_in(club: Club, somebody: Hands, email: str) -> None:
     await somebody.page.keyboard.insert_text(await club.town.postbox.code(email))
     await somebody.page.keyboard.press("Enter")
     await somebody.page.wait_for_selector(".duties")
-
-
-async def open_key(tess: Hands, folder: Path) -> None:
-    await tess.page.set_input_files("#file", folder / "key.pem")
-    await tess.write("#passphrase", PASSPHRASE)
-    await tess.press("main .actions button.main")
 
 
 async def test_a_trustee_holds_the_key_and_the_result_is_told_and_taken_along(

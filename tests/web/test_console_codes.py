@@ -1,11 +1,8 @@
 """Voting codes in the console: the code file, letters, signed acts, and what no server may learn."""
 
 import asyncio
-import csv
-import io
 
 import pytest
-from playwright.async_api import expect
 
 from ballot.client.account import Account
 from ballot.client.api import Api
@@ -19,37 +16,32 @@ from ballot.schemes.blind.client.trustee import Trustee
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import decode_definition
 from tests.stories.console import change, open_vote, review
-from tests.support.coded import in_days
+from tests.support.pages.club import PASSPHRASE, Club
+from tests.support.pages.codes import (
+    HEAD,
+    LATE,
+    LIST,
+    choose_way,
+    drafted,
+    give_file,
+    links,
+    make_file,
+    print_letters,
+    saved,
+    send_list,
+)
+from tests.support.pages.public import made
 from tests.support.paper import scanned
-from tests.support.town import FRUIT
 from tests.web.controls import go
-from tests.web.list_table import leave_table, use_column
 from tests.web.shots import flaws
-from tests.web.test_console import PASSPHRASE, Club
-from tests.web.test_single_file import made
 from tests.world.keys import quick_ballot_key
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
-
-HEAD = "Number;Name;E-mail;Street;City;Shares\n"
-LIST = HEAD + "".join(
-    f"{7000 + at};Zofia Quist{at};{f'quist{at}@example.org' if at > 1 else ''};Quay {at};Oxbridge;{at % 2},5\n"
-    for at in range(12)
-)
-LATE = f"{HEAD}7000;Zofia Quist0;;Quay 0;Oxbridge;0,5\n7099;Zofia Quistlate;;Quay 9;Oxbridge;1,5\n"
-PRINTS = "delete document.body.dataset.printed; print = () => (document.body.dataset.printed = 1); null"
 
 
 @pytest.fixture(scope="module")
 def club(pages):
     return Club(pages.town, pages.chromium)
-
-
-async def drafted(club):
-    about = {"organised_by": "Rowing club", "contact": "sue@example.org", "closes_at": in_days(2).isoformat()}
-    election = await club.town.organiser.draft("Board", [FRUIT], **about, late_voters=True)
-    await club.town.caught_up()
-    return b64(election)
 
 
 def in_groups(text):
@@ -58,58 +50,6 @@ def in_groups(text):
     return "\n".join(
         [f"{head};Group", *(f"{line};{'North' if line[:4] in ('7002', '7003', '7099') else 'South'}" for line in lines)]
     )
-
-
-async def saved(page, work):
-    """What the page downloads after `work`."""
-    async with page.expect_download() as download:
-        await work
-    return await asyncio.to_thread((await (await download.value).path()).read_bytes)
-
-
-async def give_file(page, file, passphrase=PASSPHRASE):
-    await page.set_input_files("#code-file", {"name": "codes.json", "mimeType": "", "buffer": file})
-    if passphrase:
-        await page.fill("#passphrase", passphrase)
-    await page.click("#prompt button.main")
-
-
-async def make_file(page, done="Your code file is saved"):
-    await page.fill("#passphrase", PASSPHRASE)
-    await page.fill("#again", PASSPHRASE)
-    file = await saved(page, page.click("#prompt button.main"))
-    await give_file(page, file, passphrase="")
-    await page.wait_for_selector(f"text={done}")
-    return file
-
-
-async def send_list(page, text):
-    await page.locator("#roll").or_(page.get_by_role("button", name="Add a list")).click()
-    await page.fill("#roll", text)
-    await use_column(page, "Shares", "weight")
-    await expect(page.locator(".chooser option:checked", has_text="For letters")).to_have_count(2)
-    is_compared = await page.get_by_role("button", name="Continue").count()
-    await leave_table(page)
-    if is_compared:
-        await page.click("main .card button.main")
-
-
-async def choose_way(page, way):
-    await page.click("#change-way")
-    await page.click(f"[name=sign-in][value={way}]")
-
-
-async def links(page):
-    """Those of the file for mail merge, by the member's name."""
-    text = (await saved(page, page.click("text=Save a file for mail merge"))).decode("utf-8-sig")
-    return {row["name"]: row["link"] for row in csv.DictReader(io.StringIO(text))}
-
-
-async def print_letters(page, selector):
-    await page.evaluate(PRINTS)
-    await page.click(selector)
-    await page.wait_for_selector("body[data-printed]", state="attached")
-    return await page.locator("#printed article").all_text_contents()
 
 
 async def vote(town, name, link):

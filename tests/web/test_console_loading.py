@@ -2,10 +2,10 @@
 
 import pytest
 
+from tests.support.pages.club import Club
+from tests.support.pages.club import club as club
 from tests.web.console import LOADED
 from tests.web.controls import choose_from_menu
-from tests.web.test_console import Club
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -7,13 +7,14 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
-from tests.cluster.test_statutes import enrolled
 from tests.stories.console import add_rule, adding, ask, changing, count_by, done, list_candidates, move, question
 from tests.stories.effort import measure
 from tests.stories.people import press
+from tests.support.api.roll import enrolled
 from tests.support.nominating import Society
-from tests.web.test_chair import look
-from tests.web.test_console import club as club
+from tests.support.pages.chair import look
+from tests.support.pages.club import club as club
+from tests.support.pages.editor import saved
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -27,12 +28,6 @@ async def empty_draft(town, members):
     _, roll = await enrolled(town, members)
     await town.organiser.upload_roll(election, roll)
     return election
-
-
-async def saved(town, page, election):
-    await press(page, "Save")
-    await page.wait_for_url(lambda url: not url.endswith("/questions"))
-    return await town.organiser.election(election)
 
 
 async def test_several_majorities_are_read_back_with_the_rolls_numbers(club, console):

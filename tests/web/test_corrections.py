@@ -8,10 +8,13 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.client.trustee import Trustee
 from tests.stories.people import confirm, press
+from tests.support.pages.club import (
+    club,  # noqa: F401
+    hold_a_key,
+)
 from tests.support.waiting import PATIENCE_S
 from tests.web.polls import Polls
 from tests.web.shots import flaws
-from tests.web.test_console import club, hold_a_key  # noqa: F401
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

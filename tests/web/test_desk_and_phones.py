@@ -1,6 +1,5 @@
 """What one person does in a meeting reaches everybody else's open page, and the chair has one desk for all of it."""
 
-import os
 import re
 
 import pytest
@@ -11,28 +10,19 @@ from ballot.client.voter import Voter
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
+from tests.support.pages.chair import LAPTOP, fits_the_laptop, hears, ids_of
+from tests.support.pages.club import club as club
+from tests.support.pages.codes import make_file, saved
+from tests.support.pages.letters import typed
+from tests.support.pages.phones import RECORDED, WALL, arrive, called, look, motion, sign_in, vote, watch_for_the_ballot
 from tests.support.waiting import until
 from tests.web.controls import choose_from_menu, go
 from tests.web.desk import move_on
-from tests.web.shots import flaws
-from tests.web.test_console import club as club
-from tests.web.test_console_codes import make_file, saved
-from tests.web.test_meeting import RECORDED, WALL, arrive, called, look, motion, sign_in, vote, watch_for_the_ballot
-from tests.web.test_voting_with_a_letter import typed
 from tests.world.keys import quick_ballot_key
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
-LAPTOP = {"viewport": {"width": 1280, "height": 720}}
 FRANCE, POLAND = "france@congress.example", "poland@congress.example"
-
-
-async def hears(page, words):
-    await expect(page.locator("aside[aria-live]")).to_contain_text(words)
-
-
-async def ids_of(town, chair):
-    return {member["name"]: unb64(member["id"]) async for member in town.organiser.voters(chair.meeting)}
 
 
 async def the_chair_marks_france_as_gone(chair, france, phone, wall):
@@ -110,15 +100,6 @@ async def test_open_phones_follow_marks_and_proxies_and_a_screen_reader_hears_it
         await expect(giver.get_by_text(re.compile("Your vote is recorded|Save my receipt"))).to_have_count(0)
         await look(giver, "annulled")
     await chair.end()
-
-
-async def fits_the_laptop(page, action, name):
-    await expect(page.get_by_role("button", name=action)).to_be_in_viewport(ratio=1)
-    for heading in ("Agenda", "Attendance"):
-        await expect(page.get_by_role("region", name=heading, exact=True)).to_be_in_viewport(ratio=0.95)
-    if folder := os.environ.get("SHOTS"):
-        await page.screenshot(path=f"{folder}/desk-{name}.png")
-    assert await flaws(page) == []
 
 
 async def a_hand_is_tapped_offline_and_changed_by_another_teller(town, page, election, otto):

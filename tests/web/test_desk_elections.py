@@ -12,13 +12,13 @@ from ballot.ledger.format.base64url import b64, unb64
 from tests.stories.console import list_candidates
 from tests.stories.people import says
 from tests.support import node
-from tests.support.in_process import InProcessCluster
-from tests.support.town import Town, running_town
+from tests.support.pages.chair import add_vote, annul, cast, hold, look, save_vote
+from tests.support.pages.chair import empty_town as empty_town
+from tests.support.pages.rounds import record
+from tests.support.town import Town
 from tests.web.console import signed_in
 from tests.web.controls import go
 from tests.web.result import close_dialog
-from tests.web.test_chair import add_vote, annul, cast, hold, look, save_vote
-from tests.web.test_rounds import record
 from tests.world.rounds import motion, office
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -195,12 +195,6 @@ async def test_annulling_an_open_runoff_undoes_a_mistaken_withdrawal(town, conso
         await annul(sue.page)
         await expect(sue.page.locator(".now").last).to_contain_text("Open the vote")
     await bo_wins_the_repeat(room, first)
-
-
-@pytest.fixture
-def empty_town():
-    """The shared town's log takes too long to audit."""
-    yield from running_town(InProcessCluster, nodes=1)
 
 
 async def test_both_audits_undo_the_withdrawal_from_a_runoff_that_was_counted_and_annulled(empty_town):

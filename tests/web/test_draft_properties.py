@@ -9,10 +9,10 @@ from dataclasses import dataclass
 import pytest
 
 from ballot.voting.contests.names import same_key
-from tests.drafts.detours import EMPLOYERS, PEOPLE, Course, random_plan, with_mistakes
-from tests.drafts.test_properties import BALLOT, part, seeded
 from tests.support import node
 from tests.support.drafting import STUDENT, Committee, contest, names_in, refused, winners
+from tests.support.drafts.detours import EMPLOYERS, PEOPLE, Course, random_plan, with_mistakes
+from tests.support.drafts.properties import BALLOT, part, seeded
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

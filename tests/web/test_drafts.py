@@ -1,19 +1,19 @@
 """Drafts in the console: two organisers at one, texts that are too long, files, and deleting."""
 
 import json
-import os
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Page, expect
+from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from tests.stories.console import SEND, adding, change, done, retype
 from tests.stories.console import question as summary_of
+from tests.support.pages.club import Club
+from tests.support.pages.editor import look
 from tests.web.console import Console
 from tests.web.controls import choose_from_menu
-from tests.web.shots import SIZES, Pages, flaws
-from tests.web.test_console import Club
+from tests.web.shots import Pages
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -29,13 +29,6 @@ LOOK_AT_ANOTHER_TAB = """() => {
 @pytest.fixture(scope="module")
 def club(pages: Pages) -> Club:
     return Club(pages.town, pages.chromium)
-
-
-async def look(page: Page, name: str) -> None:
-    for size in SIZES if (folder := os.environ.get("SHOTS")) else ():
-        await page.set_viewport_size(SIZES[size]["viewport"])
-        await page.screenshot(path=f"{folder}/{name}-{size}.png", full_page=True)
-    assert await flaws(page) == []
 
 
 async def test_two_tabs_edit_one_draft_and_nobody_opens_what_they_have_not_read(club: Club, console: Console) -> None:

@@ -9,11 +9,11 @@ from ballot.voting.seating.decision import Ruling
 from tests.stories.console import changing, done, move, question
 from tests.stories.people import press
 from tests.support.nominating import NAMES, Society
+from tests.support.pages.chair import look
+from tests.support.pages.record import vote
+from tests.support.pages.rounds import counted, prepare_round
 from tests.support.town import refusal
 from tests.web.desk import move_on
-from tests.web.test_chair import look
-from tests.web.test_record import vote
-from tests.web.test_rounds import counted, prepare_round
 from tests.world.rounds import office
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]

@@ -1,29 +1,23 @@
 """Elections of people, from the console over the ballot to the second round."""
 
 import re
-from io import BytesIO
 
 import pytest
-from PIL import Image
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.photo import small_photo
 from ballot.voting.definitions.question import About, Question
 from tests.stories.console import add_rule, adding, changing, done, question
+from tests.support.pages.club import club as club
+from tests.support.pages.editor import picture
 from tests.web.controls import choose_from_menu
 from tests.web.polls import Polls
 from tests.web.shots import flaws
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 NAMES = ["Ada", "Bo", "Cy", "Di", "Ed", "Flo", "Gus", "Hal", "Ivy", "Jo", "Kim", "Lu"]
-
-
-def picture():
-    Image.radial_gradient("L").resize((900, 1200)).save(made := BytesIO(), "png")
-    return made.getvalue()
 
 
 async def test_the_console_asks_what_statutes_ask_and_copies_the_election(club, console):

@@ -5,9 +5,9 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
 from tests.stories.people import press, says
+from tests.support.pages.chair import ids_of
+from tests.support.pages.phones import arrive, called, look, motion, sign_in
 from tests.support.waiting import PATIENCE_S
-from tests.web.test_desk_and_phones import ids_of
-from tests.web.test_meeting import arrive, called, look, motion, sign_in
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -9,13 +9,14 @@ from ballot.client.live import listen
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.voting.definitions.question import Question
-from tests.cluster.test_meetings import called, motion
 from tests.stories.console import printed
 from tests.stories.people import confirm, press, says
+from tests.support.api.hall import called, motion
+from tests.support.pages.chair import cast, look
+from tests.support.pages.club import club as club
 from tests.support.waiting import PATIENCE_S, until
+from tests.web.controls import go
 from tests.web.desk import move_on
-from tests.web.test_chair import cast, go, look
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

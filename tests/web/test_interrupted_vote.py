@@ -7,10 +7,10 @@ from playwright.async_api import Page
 
 from ballot.ledger.format.base64url import b64
 from tests.stories.people import says
+from tests.support.pages.phones import RECORDED, arrive, called, look, motion, vote
 from tests.support.town import FRUIT
 from tests.web.polls import HARBOUR, Polls, cast, choose, is_cast, recorded
 from tests.web.shots import flaws
-from tests.web.test_meeting import RECORDED, arrive, called, look, motion, vote
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

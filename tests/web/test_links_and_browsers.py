@@ -9,9 +9,9 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import b64
 from tests.support import node
 from tests.support.links import mailed_link
+from tests.support.pages.links import follow, picture
 from tests.support.town import FRUIT
 from tests.web.polls import HARBOUR, cast, choose, recorded
-from tests.web.test_personal_links import follow, picture
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -10,12 +10,12 @@ from ballot.voting.definitions.question import Question
 from tests.stories.console import printed
 from tests.stories.people import confirm, look, press, says
 from tests.support.lists import A
+from tests.support.pages.club import Club
 from tests.support.waiting import until
 from tests.web.console import Console
 from tests.web.list_table import NEXT_STEP, answer, edit_text, row_in
 from tests.web.polls import Polls
 from tests.web.shots import Pages
-from tests.web.test_console import Club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

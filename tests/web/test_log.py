@@ -11,8 +11,8 @@ from aiohttp import web
 
 from ballot.keys.make import dump_genesis
 from ballot.ledger.format.base64url import b64
-from tests.client.test_log import BODY, deceive, receipt, replace_all
 from tests.support import node
+from tests.support.changed_members import BODY, deceive, receipt, replace_all
 from tests.web.serve import listening
 from tests.world.cluster import MemoryCluster, MemoryLine, TrusteeCluster
 from tests.world.election import ELECTION

@@ -1,7 +1,6 @@
 """A meeting in browsers: members' phones, the projector and a trustee, on a real cluster."""
 
 import json
-import os
 import re
 from dataclasses import dataclass
 from pathlib import Path
@@ -13,69 +12,24 @@ from playwright.async_api import Page, Route, expect
 from ballot.client.chair import Chair
 from ballot.ledger.format.base64url import b64
 from ballot.voting import codes, orders
-from tests.cluster.test_attendance import coded_meeting
-from tests.cluster.test_meetings import called as called_with_members
+from tests.support.api.hall import called as called_with_members
+from tests.support.api.hall import coded_meeting
 from tests.support.coded import Coded
+from tests.support.pages.chair import cast
+from tests.support.pages.letters import link_of, typed
+from tests.support.pages.phones import RECORDED, WALL, arrive, called, look, motion, sign_in, vote, watch_for_the_ballot
+from tests.support.pages.public import made
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
 from tests.web.polls import CASTS, only_posts
-from tests.web.shots import Pages, flaws
-from tests.web.test_chair import cast
-from tests.web.test_single_file import made
-from tests.web.test_voting_with_a_letter import link_of, typed
+from tests.web.shots import Pages
 from tests.world.keys import quick_key
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 COUNT_TAPS = "globalThis.taps = 0; addEventListener('touchend', () => taps++)"
-RECORDED = ".notice.good:has-text('Your vote is recorded')"
-WALL = {"viewport": {"width": 1920, "height": 1080}}
 ANN, BO_AND_CY = "ann@hall.example", "family@hall.example"
 NAMES = [f"Candidate number {number}" for number in range(24)]
-
-
-def motion(text: str, **more) -> dict:
-    return {"questions": [{"text": text, "method": "motion", "options": ["Yes", "No"], "max_choices": 1, **more}]}
-
-
-async def called(town: Town, roll: str, **more) -> tuple[Chair, str]:
-    chair = await town.organiser.call_meeting("General meeting of the co-operative", **more)
-    path = f"/api/elections/{b64(chair.meeting)}/roll"
-    voters = [dict(zip(("email", "name"), line.split(","), strict=False)) for line in roll.split(";")]
-    await town.organiser_account.api.ask("POST", path, {"voters": voters})
-    await town.caught_up()
-    return chair, b64(chair.meeting)
-
-
-async def sign_in(town: Town, page: Page, email: str) -> None:
-    await page.fill("#email", email)
-    await page.click("button.main")
-    await page.fill("#code", await town.postbox.code(email))
-    await page.click("button.main")
-
-
-async def arrive(page: Page) -> None:
-    await page.click("button:has-text('I am here')")
-    await page.wait_for_selector(".tag.good")
-
-
-async def vote(page: Page, answer: str) -> None:
-    await page.tap(f"#question-0 label:has-text('{answer}')")
-    await page.tap("text=Review")
-    await page.tap("text=Cast my vote")
-
-
-async def watch_for_the_ballot(page: Page) -> None:
-    """`firstBallot` gets the page's text at the moment when a ballot appears. Later additions move its choices."""
-    await page.evaluate("""() => new MutationObserver(() => {
-        if (document.querySelector("#question-0")) globalThis.firstBallot ??= document.querySelector("main").innerText;
-    }).observe(document.body, { childList: true, subtree: true })""")
-
-
-async def look(page: Page, name: str) -> None:
-    if folder := os.environ.get("SHOTS"):
-        await page.screenshot(path=f"{folder}/{name}.png", full_page=True)
-    assert await flaws(page) == []
 
 
 @dataclass

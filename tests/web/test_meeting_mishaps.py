@@ -2,32 +2,31 @@
 
 import asyncio
 import re
-import secrets
 from pathlib import Path
 
 import pytest
 from playwright.async_api import Page, expect
 
-from ballot.client.code_file import CodeFile, CodeHolder, seal_codes, unseal_codes
+from ballot.client.code_file import unseal_codes
 from ballot.client.member import Attendee
 from ballot.client.voter import Voter
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes
-from tests.cluster.test_attendance import coded_meeting
+from tests.support.api.hall import coded_meeting
 from tests.support.coded import Coded
 from tests.support.node import audits
-from tests.support.town import Town, refusal
+from tests.support.pages.booth import END_LOGIN
+from tests.support.pages.chair import annul
+from tests.support.pages.chair import look as look_at_console
+from tests.support.pages.club import PASSPHRASE, Club
+from tests.support.pages.club import club as club
+from tests.support.pages.codes import give_file, links, list_with_code_file, saved
+from tests.support.pages.letters import code_of, typed
+from tests.support.pages.phones import RECORDED, arrive, called, look, motion, sign_in, vote
+from tests.support.town import refusal
 from tests.web.controls import choose_from_menu, go
 from tests.web.desk import move_on
-from tests.web.test_booth import END_LOGIN
-from tests.web.test_chair import annul
-from tests.web.test_chair import look as look_at_console
-from tests.web.test_console import PASSPHRASE, Club
-from tests.web.test_console import club as club
-from tests.web.test_console_codes import give_file, links, saved
-from tests.web.test_meeting import RECORDED, arrive, called, look, motion, sign_in, vote
-from tests.web.test_voting_with_a_letter import code_of, typed
 from tests.world.keys import quick_ballot_key
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
@@ -202,20 +201,6 @@ async def replace_code(desk: Page, number: int) -> None:
     await desk.click(f"[aria-label^='Replace the code of {number}']")
     await desk.wait_for_selector("dialog[open]:has-text('neither code will work')")
     await desk.click("dialog[open] button.main")
-
-
-async def list_with_code_file(town: Town, meeting: bytes) -> tuple[Coded, bytes]:
-    """Puts three members on the list, as the console does."""
-    listed = Coded(town, meeting, secrets.token_bytes(32))
-    await town.organiser.amend(meeting, {"way": "code", "organiser_key": listed.key.public.hex()})
-    members, lines = [], []
-    for at, voter in enumerate(map(b64, listed.voters)):
-        known = {"number": f"{7000 + at}", "name": f"Zofia Quist{at}"}
-        members.append(CodeHolder(voter=voter, **known, issues={b64(meeting): 1}))
-        lines.append({"id": voter, "key": b64(codes.voter_key(code_of(listed, at)).public)})
-    await listed.ask("POST", "/roll", {"voters": lines})
-    file = CodeFile(b64(meeting), listed.seed, members, "code")
-    return listed, await asyncio.to_thread(seal_codes, file, PASSPHRASE)
 
 
 async def the_holder_votes_twice(phone: Page, desk: Page, code: str) -> None:

@@ -8,65 +8,19 @@ from playwright.async_api import expect
 
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.lists.members import RollMember
-from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
-from tests.cluster.test_meetings import motion
 from tests.stories.console import download, printed
+from tests.support.api.hall import motion
 from tests.support.minutes import minutes_text
+from tests.support.pages.club import club as club
+from tests.support.pages.codes import LIST, choose_way, give_file, make_file, saved, send_list
+from tests.support.pages.letters import typed
+from tests.support.pages.record import Hall, folder_for, in_order, shot
 from tests.support.town import refusal
 from tests.web.controls import go
 from tests.web.desk import TITLE, move_on
 from tests.web.shots import SIZES, flaws
-from tests.web.test_console import club as club
-from tests.web.test_console_codes import LIST, choose_way, give_file, make_file, saved, send_list
-from tests.web.test_minutes import folder_for, in_order
-from tests.web.test_record import roll_of, shot
-from tests.web.test_voting_with_a_letter import typed
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
-
-MEMBERS = ["Ann", "Ben", "Cleo", "Dev", "Eva", "Finn"]
-
-
-class Hall:
-    """A meeting that votes by hand. Ann holds the proxy of Finn, who stays away."""
-
-    def __init__(self, town):
-        self.town, self.organiser, self.api = town, town.organiser, town.organiser_account.api
-
-    async def call(self, **details):
-        self.chair = await self.organiser.call_meeting("General meeting", proxies=1, chair="Ute Kern", **details)
-        self.id, domain = self.chair.meeting, f"hall{next(self.town.numbers)}.example"
-        self.path = f"/api/meetings/{b64(self.id)}"
-        await self.organiser.upload_roll(self.id, [RollMember(name=it, email=f"{it}@{domain}") for it in MEMBERS])
-        self.ids = {email.split("@")[0].title(): voter for email, voter in (await roll_of(self.town, self.id)).items()}
-        await self.organiser.proxies(self.id).record(self.ids["Finn"], self.ids["Ann"])
-        return self.chair
-
-    async def begin(self):
-        await self.chair.begin()
-        for name in MEMBERS[:-1]:
-            await self.chair.mark(unb64(self.ids[name]), present=True)
-
-    async def waiting(self):
-        return next(
-            unb64(it["id"]) for it in (await self.api.ask("GET", self.path)).json()["votes"] if it["status"] == "draft"
-        )
-
-    async def amend(self, vote, **changes):
-        [question] = (await self.organiser.election(vote))["questions"]
-        await self.api.ask("PATCH", f"/api/elections/{b64(vote)}", {"questions": [question | changes]})
-
-    async def hold(self, vote, *hands, teller=None):
-        await self.organiser.open(vote)
-        voters = list((await roll_of(self.town, vote)).values())
-        await (teller or self.organiser).tick_paper_voters(vote, list(map(unb64, voters)))
-        await self.organiser.close(vote)
-        answers = [option for option, raised in enumerate(hands) for _ in range(raised)]
-        counts = [QuestionCount([AnswerCount([answer], 1)], 0) for answer in answers]
-        batches = [PaperBatch([voter], 1, "", [count]) for voter, count in zip(voters, counts, strict=True)]
-        await self.organiser.enter_paper_ballots(vote, batches)
-        await self.town.attested(vote)
 
 
 async def move_amendment(hall, page, text, motion_id):

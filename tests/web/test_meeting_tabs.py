@@ -5,11 +5,11 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import unb64
 from tests.stories.people import press
+from tests.support.pages.chair import add_vote, save_vote
+from tests.support.pages.phones import called, motion
 from tests.web.controls import go
 from tests.web.desk import OUT_OF_SIGHT
 from tests.web.shots import SMALL, flaws
-from tests.web.test_chair import add_vote, save_vote
-from tests.web.test_meeting import called, motion
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

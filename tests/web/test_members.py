@@ -9,13 +9,13 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from tests.stories.people import look
 from tests.support.lists import ROLLS, A, B
+from tests.support.pages.club import Club
+from tests.support.pages.club import club as club
 from tests.support.town import FRUIT
 from tests.web.console import Console
 from tests.web.list_table import NEXT_STEP, answer, row_in
 from tests.web.polls import HARBOUR, Polls, cast, choose
 from tests.web.shots import flaws
-from tests.web.test_console import Club
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

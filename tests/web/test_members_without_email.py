@@ -5,13 +5,13 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
 from ballot.lists.members import RollMember
-from tests.cluster.test_erasure_keeps_the_record import erase
 from tests.stories.people import look, press, says
+from tests.support.api.erasure import erase
+from tests.support.pages.club import FORM
+from tests.support.pages.club import club as club
+from tests.support.pages.codes import make_file
 from tests.support.town import FRUIT
 from tests.web.list_table import answer, leave_table, row_in
-from tests.web.test_console import club as club
-from tests.web.test_console_codes import make_file
-from tests.web.test_simple_vote import FORM
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -1,11 +1,9 @@
 """Minutes on paper, as text and as a Word file: all three say the same."""
 
-import os
 import re
 import zipfile
 from datetime import UTC, datetime, timedelta
 from html import unescape
-from pathlib import Path
 
 import pytest
 from msgspec import to_builtins
@@ -17,14 +15,14 @@ from ballot.lists.members import RollMember
 from ballot.people.earlier_minutes import meeting_minutes
 from ballot.voting.definitions.question import Question
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
-from tests.cluster.test_meetings import motion
 from tests.stories.console import download, printed
+from tests.support.api.hall import motion
 from tests.support.minutes import minutes_text
+from tests.support.pages.club import club as club
+from tests.support.pages.record import change, folder_for, in_order, missing, roll_of, shot, vote
 from tests.support.town import refusal
 from tests.web.result import close_dialog, open_remarks, result_action
 from tests.web.shots import SIZES, flaws
-from tests.web.test_console import club as club
-from tests.web.test_record import change, missing, roll_of, shot, vote
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -43,18 +41,6 @@ BALLOTS = [[[0], [0, 1, 2], [0], [0]], [[1], [0, 5, 1], [0], [0]], [[0], [4, 0],
 REMARKS = 'Ian left <b>in May</b> & "CURRENT" stays text.'
 WEIGHTS = {"Spain": 6}
 NOTICE = "It should say £45."
-
-
-def in_order(text, parts):
-    """Each part comes after the one before. Bars and line ends separate them."""
-    rest = " ".join(text.split())
-    for part in map(str.strip, re.split(r"[|\n]", parts.strip())):
-        assert part in rest, (part, rest)
-        rest = rest.partition(part)[2]
-
-
-def folder_for(tmp_path):
-    return Path(os.environ.get("SHOTS", tmp_path))
 
 
 def words_in(path):

@@ -13,17 +13,17 @@ from playwright.async_api import expect
 from ballot.cli import main
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.people import trustee_cli
-from tests.cluster.test_meetings import called, motion
 from tests.stories.console import confirm_the_fingerprint, download, open_vote
 from tests.stories.console import review as review_draft
 from tests.stories.people import confirm, press, says
 from tests.stories.trustees import agree_to_count, fingerprint_on
+from tests.support.api.hall import called, motion
+from tests.support.pages.chair import hold, look
+from tests.support.pages.club import club as club
+from tests.support.pages.phones import sign_in
+from tests.support.pages.public import made
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.desk import move_on
-from tests.web.test_chair import hold, look
-from tests.web.test_console import club as club
-from tests.web.test_meeting import sign_in
-from tests.web.test_single_file import made
 from tests.world.log import Log, founded
 from tests.world.mixnet import MixVote
 

@@ -9,14 +9,13 @@ from ballot.ledger.format.base64url import b64
 from ballot.schemes.mixnet.client.trustee import MixTrustee
 from tests.support.coded import Coded
 from tests.support.mix_town import count_mixnet, invite_trustees, make_keys
+from tests.support.pages.booth import give, vote
+from tests.support.pages.letters import code_of, link_of, short_id, typed
+from tests.support.pages.phones import RECORDED, arrive, called, look, motion, sign_in
+from tests.support.pages.public import DROP, made
 from tests.support.town import FRUIT, Town
 from tests.web.polls import HARBOUR, Polls, choose, recorded
 from tests.web.shots import Pages
-from tests.web.test_meeting import RECORDED, arrive, called, look, motion, sign_in
-from tests.web.test_proxies import give, vote
-from tests.web.test_public import DROP
-from tests.web.test_single_file import made
-from tests.web.test_voting_with_a_letter import code_of, link_of, short_id, typed
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

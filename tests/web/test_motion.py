@@ -10,9 +10,9 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.people.results import result_sheet
 from ballot.voting.definitions.question import Question
 from tests.stories.console import adding, changing, done, question
+from tests.support.pages.club import club as club
 from tests.web.controls import choose_from_menu
 from tests.web.shots import flaws
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

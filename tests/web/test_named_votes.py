@@ -10,15 +10,15 @@ from playwright.async_api import expect
 from ballot.client.member import Attendee
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
-from tests.cluster.test_code_commands import club as commands  # noqa: F401
-from tests.cluster.test_meetings import motion
 from tests.stories.console import done
+from tests.support.api.code_commands import club as commands  # noqa: F401
+from tests.support.api.hall import motion
+from tests.support.pages.chair import add_vote, cast, look, save_vote
+from tests.support.pages.phones import RECORDED, arrive, sign_in, vote
 from tests.support.town import refusal
 from tests.support.waiting import PATIENCE_S, until
+from tests.web.controls import go
 from tests.web.desk import move_on
-from tests.web.test_chair import add_vote, cast, look, save_vote
-from tests.web.test_console_codes import go
-from tests.web.test_meeting import RECORDED, arrive, sign_in, vote
 from tests.world.paper import batch
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]

@@ -17,12 +17,12 @@ from tests.stories.console import question as summary_of
 from tests.stories.people import look, says, vote
 from tests.support.links import mailed_link
 from tests.support.mail import text_of
+from tests.support.pages.club import club as club
 from tests.support.town import refusal
 from tests.support.waiting import until
 from tests.web.console import signed_in
 from tests.web.controls import choose_from_menu
 from tests.web.shots import device, flaws
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -18,11 +18,11 @@ from tests.stories.people import look, press, says
 from tests.support.coded import Coded, in_days, signed_in
 from tests.support.mail import text_of
 from tests.support.nominating import BOARD, NAMES, Society
+from tests.support.pages.club import club as club
 from tests.support.waiting import until
 from tests.web.console import signed_in as login_script
 from tests.web.controls import choose_from_menu
 from tests.web.shots import profile
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -5,10 +5,10 @@ from playwright.async_api import Route, expect
 
 from ballot.ledger.format.base64url import b64
 from ballot.voting.definitions.question import Question
+from tests.support.pages.booth import tap_without
 from tests.support.town import FRUIT
 from tests.web.polls import HARBOUR, Polls, cast, choose
 from tests.web.shots import SMALL, flaws
-from tests.web.test_booth import tap_without
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -8,31 +8,18 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
 from ballot.voting.seating.decision import Ruling
-from tests.cluster.test_meetings import motion
 from tests.stories.console import download, printed
+from tests.support.api.hall import motion
 from tests.support.minutes import minutes_text
+from tests.support.pages.club import club as club
+from tests.support.pages.record import Hall, count_papers, folder_for, in_order, result_mail, shot
 from tests.support.waiting import until
 from tests.web.shots import SIZES
-from tests.web.test_console import club as club
-from tests.web.test_meeting_record import Hall
-from tests.web.test_minutes import folder_for, in_order
-from tests.web.test_record import roll_of, shot
-from tests.world.paper import batch
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ARABIC_NAME = "سلمى حداد"
 ARABIC_MOTION = "تدفع الجمعية إلى شركة Acme مبلغ 500 يورو."
-
-
-async def count_papers(town, election, answers):
-    voters = list(map(unb64, (await roll_of(town, election)).values()))[: len(answers)]
-    await town.organiser.tick_paper_voters(election, voters)
-    await town.organiser.close(election)
-    await town.organiser.enter_paper_ballots(
-        election, [batch([voter], [answer]) for voter, answer in zip(voters, answers, strict=True)]
-    )
-    await town.attested(election)
 
 
 async def hold_on_paper(town, question, answers):
@@ -41,12 +28,6 @@ async def hold_on_paper(town, question, answers):
     election = await town.open_for(roll, [question], "Annual vote", audience="everyone", paper=True)
     await count_papers(town, election, answers)
     return election, roll[0]
-
-
-async def result_mail(town, election):
-    return (
-        await town.organiser_account.api.ask("GET", f"/api/elections/{b64(election)}/mail/preview?kind=result")
-    ).json()["text"]
 
 
 async def test_the_voters_are_told_once_of_a_casting_vote_and_the_motion_fits_on_a_page(club, console, tmp_path):

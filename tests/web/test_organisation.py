@@ -7,10 +7,10 @@ import pytest
 
 from ballot.ledger.format.base64url import b64
 from tests.support.coded import Coded
+from tests.support.pages.letters import link_of
 from tests.support.provider import BUTTON, SECRET, running_provider
 from tests.support.town import PASSWORD
 from tests.web.shots import flaws
-from tests.web.test_voting_with_a_letter import link_of
 
 pytestmark = pytest.mark.cluster
 

@@ -9,9 +9,9 @@ from ballot.ledger.format.base64url import unb64
 from tests.stories.console import download, election_on
 from tests.stories.people import confirm, look, press, says
 from tests.support.mail import text_of
+from tests.support.pages.club import Club
+from tests.support.pages.club import club as club
 from tests.support.waiting import until
-from tests.web.test_console import Club
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

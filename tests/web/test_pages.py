@@ -12,9 +12,9 @@ from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.definitions.question import Question
 from tests.support import node
 from tests.support.counts import count
+from tests.support.pages.console_modules import run
 from tests.web.serve import serving
 from tests.web.shots import MODULES, SIZES, Pages, flaws
-from tests.web.test_spreadsheet import run
 
 pytestmark = pytest.mark.in_process
 

@@ -1,8 +1,6 @@
 """From the invitation's button to a recorded vote, with nothing to type."""
 
-import os
 import re
-from pathlib import Path
 
 import pytest
 from playwright.async_api import Page, expect
@@ -12,25 +10,13 @@ from ballot.lists.members import RollMember
 from ballot.voting import codes
 from tests.support.coded import Coded
 from tests.support.links import link_login, mailed_link
+from tests.support.pages.links import follow, picture
 from tests.support.town import FRUIT
 from tests.web.polls import HARBOUR, Polls, cast, choose, is_cast
-from tests.web.shots import flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 STORED = "JSON.stringify({ ...sessionStorage, ...localStorage })"
-
-
-async def picture(page: Page, name: str) -> None:
-    assert await flaws(page) == []
-    if folder := os.environ.get("SHOTS"):
-        await page.screenshot(path=Path(folder) / f"link-{name}.png", full_page=True)
-
-
-async def follow(polls: Polls, context, link: str) -> Page:
-    page = await context.new_page()
-    await page.goto(polls.url + link[link.index("/", len("https://")) :])
-    return page
 
 
 async def ann_votes_and_her_link_leaves_no_trace(page: Page, booth: str) -> None:

@@ -12,9 +12,9 @@ from hypothesis import Phase, given, seed, settings
 from hypothesis import strategies as st
 
 from ballot.ledger.format.base64url import b64
-from tests.web.test_console_codes import give_file, go, print_letters
-from tests.web.test_meeting import motion
-from tests.web.test_meeting_mishaps import list_with_code_file
+from tests.support.pages.codes import give_file, list_with_code_file, print_letters
+from tests.support.pages.phones import motion
+from tests.web.controls import go
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

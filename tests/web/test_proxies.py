@@ -4,26 +4,14 @@ import pytest
 from playwright.async_api import Page, expect
 
 from ballot.ledger.format.base64url import unb64
-from tests.web.test_console import Club
-from tests.web.test_console import club as club
-from tests.web.test_meeting import arrive, called, look, motion, sign_in
+from tests.support.pages.booth import give, vote
+from tests.support.pages.club import Club
+from tests.support.pages.club import club as club
+from tests.support.pages.phones import arrive, called, look, motion, sign_in
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ANN, BOB, CY = (f"{name}@proxy.example" for name in ("ann", "bob", "cy"))
-
-
-async def vote(page: Page, answer: str) -> None:
-    await page.tap(f"#question-0 :is(label, button):has-text('{answer}')")
-    await page.tap("button:text-is('Review')")
-    await page.tap("text=Cast my vote")
-
-
-async def give(page: Page, holder: str) -> None:
-    if not await page.locator(".proxy input").is_visible():
-        await page.tap("text=Let another member vote for you")
-    await page.fill(".proxy input", holder)
-    await page.tap("text=Give my proxy")
 
 
 async def cy_takes_the_proxy_back_and_asks_bob(phone: Page) -> None:

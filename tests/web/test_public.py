@@ -5,7 +5,7 @@ import json
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Page, expect
+from playwright.async_api import expect
 
 from ballot.client.wallet import encode_secrets
 from ballot.ledger.format.base64url import b64
@@ -13,6 +13,7 @@ from ballot.voting.definitions.question import Question
 from tests.support.attacks import ATTACKS
 from tests.support.attacks.attested import BOARD, attested_log, only
 from tests.support.exporting import as_bytes
+from tests.support.pages.public import DROP, fits_in_both_colour_schemes
 from tests.support.town import Town
 from tests.web.serve import file_at
 from tests.web.shots import OF_2022, SIZES, SMALL, Pages, flaws
@@ -25,11 +26,6 @@ PEOPLE = ["Ada Lovelace", "Grace Hopper", "Katherine Johnson", "Dorothy Vaughan"
 BALLOTS = [([0, 2], 31), ([1, 2], 29), ([2, 1], 21), ([3, 2], 12), ([3], 5), ([], 2)]
 """Answers and how much each weighs: few ballots, and yet rounds with something in them."""
 WINNER = "Round 3 \N{EN DASH} Katherine Johnson wins against Ada Lovelace, by 62 to 31 shares."
-DROP = """(place, text) => {
-  const dataTransfer = new DataTransfer();
-  dataTransfer.items.add(new File([text], "receipt.json"));
-  place.dispatchEvent(new DragEvent("drop", { dataTransfer }));
-}"""
 ABOUT = {
     "audience": "listed",
     "organised_by": "Riverside Sailing Club",
@@ -57,12 +53,6 @@ async def hold(town: Town) -> tuple[str, bytes]:
     await town.organiser.close(election)
     await town.attested(election)
     return b64(election), encode_secrets(kept)
-
-
-async def fits_in_both_colour_schemes(page: Page) -> None:
-    for scheme in ("dark", "light"):
-        await page.emulate_media(color_scheme=scheme)
-        assert await flaws(page) == [], f"{page.url} {scheme}"
 
 
 async def test_the_loser_s_supporters_see_the_result_count_again_by_keyboard_and_find_their_own_ballot(

@@ -10,15 +10,16 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.people.results import result_text
 from ballot.voting.definitions.question import Question
-from tests.cluster.test_corrections import mailed
-from tests.cluster.test_meetings import motion
+from tests.support.api.hall import motion
+from tests.support.api.mail import mailed
 from tests.support.attacks.codes import cancelled_after_recovery
 from tests.support.attacks.shares import shares_log
 from tests.support.exporting import as_bytes
 from tests.support.minutes import minutes_text
+from tests.support.pages.club import club as club
+from tests.support.pages.record import change, missing, roll_of, shot, vote
+from tests.support.paper import poppler
 from tests.web.shots import SIZES, flaws
-from tests.web.test_console import club as club
-from tests.web.test_letters import poppler
 from tests.world.corrected import changed_list_log, shrunk_log
 from tests.world.meeting import MEETING
 
@@ -32,35 +33,10 @@ OTHERWISE = "as it was at the opening (entitled: 10), the result would read: “
 CORRECTED = ["Voters taken off the list: 6.", "Entries on the list of voters that were", "Voting was closed early."]
 
 
-def missing(wanted, text):
-    return [said for said in wanted if said not in " ".join(text.split())]
-
-
 async def printed(page, folder, name):
     path = Path(os.environ.get("SHOTS", folder)) / f"{name}.pdf"
     await page.pdf(path=path, format="A4", prefer_css_page_size=True)
     return " ".join(poppler("pdftotext", "-layout", path, "-").split())
-
-
-async def shot(page, name):
-    if folder := os.environ.get("SHOTS"):
-        await page.screenshot(path=Path(folder) / f"{name}.png", full_page=True)
-
-
-async def roll_of(town, election):
-    answer = await town.organiser_account.api.ask("GET", f"/api/elections/{b64(election)}/roll")
-    return {one["email"]: one["id"] for one in answer.json()["voters"]}
-
-
-async def change(town, election, voter, **fields):
-    await town.organiser_account.api.ask("PATCH", f"/api/elections/{b64(election)}/roll/{voter}", fields)
-
-
-async def vote(town, voter, election, choice):
-    opened = await voter.fetch_election(election)
-    await voter.ask_credential(opened)
-    voter.fill_in(opened, choice)
-    await town.cast(voter, opened)
 
 
 async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(club, console, tmp_path):

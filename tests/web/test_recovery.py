@@ -6,11 +6,11 @@ from playwright.async_api import BrowserContext, Route
 from ballot.ledger.format.base64url import b64
 from tests.stories.people import press, says
 from tests.support.coded import Coded
+from tests.support.pages.letters import link_of
+from tests.support.pages.phones import motion, sign_in
 from tests.web.console import signed_in
 from tests.web.polls import CASTS, Polls, choose, recorded
 from tests.web.shots import Pages
-from tests.web.test_meeting import motion, sign_in
-from tests.web.test_voting_with_a_letter import link_of
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -10,11 +10,11 @@ from tests.stories.console import election_on
 from tests.stories.people import look, press, says
 from tests.support.coded import in_days
 from tests.support.mail import text_of
+from tests.support.pages.booth import sign_in
+from tests.support.pages.club import FORM
+from tests.support.pages.club import club as club
 from tests.support.waiting import until
 from tests.web.controls import choose_from_menu
-from tests.web.test_console import club as club
-from tests.web.test_signin import sign_in
-from tests.web.test_simple_vote import FORM
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -4,12 +4,11 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import unb64
-from tests.drafts.test_agenda_numbers import motion
-from tests.drafts.test_office_holders import CHAIR, TREASURER, declined, held
 from tests.support.drafting import Committee, question
+from tests.support.drafts.offices import CHAIR, TREASURER, declined, held, motion
+from tests.support.pages.chair import annul, look
 from tests.web.console import signed_in
 from tests.web.result import close_dialog
-from tests.web.test_chair import annul, look
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -5,13 +5,13 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
-from tests.cluster.test_statutes import enrolled
 from tests.stories.effort import LAPTOP_HEIGHT, measure
-from tests.voting.counting.test_conditions import HOUSES, NO, OWNERS, YES, motion, office
+from tests.support.api.roll import enrolled
+from tests.support.conditions import HOUSES, NO, OWNERS, YES, motion, office
+from tests.support.pages.chair import look
+from tests.support.pages.record import vote
 from tests.web.console import signed_in
 from tests.web.result import close_dialog, open_rulings, result_action
-from tests.web.test_chair import look
-from tests.web.test_record import vote
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

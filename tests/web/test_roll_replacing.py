@@ -6,10 +6,10 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import unb64
 from ballot.lists.members import RollMember
 from tests.stories.people import look, press
+from tests.support.pages.club import Club
+from tests.support.pages.codes import choose_way, drafted, make_file
 from tests.web.list_table import leave_table
 from tests.web.shots import flaws
-from tests.web.test_console import Club
-from tests.web.test_console_codes import choose_way, drafted, make_file
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

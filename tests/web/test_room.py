@@ -8,12 +8,12 @@ from ballot.lists.members import RollMember
 from tests.stories.console import printed
 from tests.stories.effort import measure
 from tests.stories.people import confirm, press, says
+from tests.support.pages.chair import LAPTOP, fits_the_laptop, ids_of
+from tests.support.pages.club import club as club
+from tests.support.pages.phones import arrive, called, look, motion, sign_in
+from tests.support.pages.record import in_order
 from tests.web.console import signed_in
 from tests.web.result import open_remarks
-from tests.web.test_console import club as club
-from tests.web.test_desk_and_phones import LAPTOP, fits_the_laptop, ids_of
-from tests.web.test_meeting import arrive, called, look, motion, sign_in
-from tests.web.test_minutes import in_order
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -6,12 +6,12 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import unb64
-from tests.drafts.test_idle_caps import tied_board
 from tests.stories.console import changing, question
 from tests.support.drafting import Committee, Vote, contest
+from tests.support.drafts.offices import tied_board
+from tests.support.pages.chair import look
+from tests.support.pages.editor import saved
 from tests.web.controls import choose_from_menu
-from tests.web.test_chair import look
-from tests.web.test_contest_editor import saved
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -8,43 +8,16 @@ from ballot.replay.audit.show import show_report
 from ballot.voting.seating.decision import Ruling
 from tests.support.auditing import audited
 from tests.support.exporting import as_bytes
+from tests.support.pages.chair import look
+from tests.support.pages.phones import sign_in
+from tests.support.pages.rounds import counted, prepare_round, record
 from tests.web.result import open_rulings
-from tests.web.test_chair import look
-from tests.web.test_meeting import sign_in
-from tests.web.test_record import vote
 from tests.world.election import Voter
 from tests.world.rounds import Rounds, office
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 QUORUM = "Announced: Quorum: at least 5 of the voters must take part. On the ballot: no special rule."
-
-
-async def counted(town, questions, ballots, **more):
-    """`ballots` are (weight, answers)."""
-    voters = [await town.voter() for _ in ballots]
-    roll = {voter.account.email: weight for voter, (weight, _) in zip(voters, ballots, strict=True)}
-    election = await town.open_for(roll, questions, scheme="open", **more)
-    for voter, (_, answers) in zip(voters, ballots, strict=True):
-        await vote(town, voter, election, answers)
-    await town.counted(election)
-    return election, voters
-
-
-async def record(page, preview, picture):
-    form = page.locator("#rulings")
-    await form.get_by_label("Reason").fill("As minuted.")
-    await form.get_by_role("button", name="Show what would change").click()
-    await expect(form).to_contain_text(preview)
-    await look(page, picture)
-    await form.get_by_role("button", name="Record the ruling").click()
-    await expect(page.locator("main")).to_contain_text("The ruling is recorded.")
-
-
-async def prepare_round(town, page, first):
-    await page.get_by_role("button", name="Prepare a second round").click()
-    await page.wait_for_url("**/summary")
-    return await town.organiser.election(unb64((await town.organiser.election(first))["second_round"]))
 
 
 async def test_a_ruling_gives_the_last_place_in_the_runoff_and_then_waits_for_it(town, console):

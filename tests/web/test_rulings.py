@@ -11,8 +11,8 @@ from tests.stories.console import add_rule, adding, change, changing, review, sa
 from tests.stories.console import question as summary_of
 from tests.support.minutes import minutes_text
 from tests.support.nominating import NAMES, Society
+from tests.support.pages.chair import look
 from tests.web.result import open_rulings
-from tests.web.test_chair import look
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -10,9 +10,9 @@ from ballot.lists.members import RollMember
 from ballot.voting.definitions.question import Question
 from tests.stories.console import changing
 from tests.stories.console import question as summary_of
+from tests.support.pages.club import club as club
 from tests.web.polls import Polls, cast
 from tests.web.shots import flaws
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

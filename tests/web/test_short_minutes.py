@@ -4,11 +4,10 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
-from tests.cluster.test_one_result import MOTION, hold, meeting_of, roll_by_name, vote_on
 from tests.stories.console import printed
-from tests.web.test_console import club as club
-from tests.web.test_minutes import folder_for, in_order
-from tests.web.test_record import shot
+from tests.support.api.hands import MOTION, hold, meeting_of, roll_by_name, vote_on
+from tests.support.pages.club import club as club
+from tests.support.pages.record import folder_for, in_order, shot
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -3,11 +3,12 @@
 import pytest
 
 from ballot.ledger.format.base64url import b64
-from tests.cluster.test_anonymity import classes
-from tests.cluster.test_meetings import motion
+from tests.support.api.hall import motion
+from tests.support.api.secrecy import classes
+from tests.support.pages.club import club as club
+from tests.support.pages.codes import choose_way, make_file, send_list
+from tests.web.controls import go
 from tests.web.desk import move_on
-from tests.web.test_console import club as club
-from tests.web.test_console_codes import choose_way, go, make_file, send_list
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -4,28 +4,20 @@ import json
 import re
 
 import pytest
-from playwright.async_api import Page, Route, expect
+from playwright.async_api import Route, expect
 from redis.asyncio import Redis
 
 from ballot.ledger.format.base64url import b64
 from ballot.redis_clients import REDIS_TIMEOUT_S
 from tests.support import node
 from tests.support.links import mailed_link
+from tests.support.pages.booth import sign_in
+from tests.support.pages.public import fits_in_both_colour_schemes
 from tests.support.town import FRUIT, Town
 from tests.web.console import NEVER_MS
 from tests.web.shots import SIZES, SMALL, Pages, flaws
-from tests.web.test_public import fits_in_both_colour_schemes
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
-
-ARABIC = str.maketrans("0123456789", "٠١٢٣٤٥٦٧٨٩")
-
-
-async def sign_in(page: Page, town: Town, email: str) -> None:
-    await page.locator("#email").fill(email)
-    await page.get_by_role("button", name="Send me a code").click()
-    await page.locator("#code").fill((await town.postbox.code(email)).translate(ARABIC))
-    await page.get_by_role("button", name="Continue").click()
 
 
 async def test_an_organiser_votes_without_the_password_and_sets_a_new_one_at_the_console(pages: Pages) -> None:

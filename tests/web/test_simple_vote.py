@@ -10,20 +10,19 @@ from ballot.ledger.format.base64url import unb64
 from tests.stories.console import change, election_on, list_candidates
 from tests.stories.people import says
 from tests.stories.trustees import agree_to_count
+from tests.support.pages.booth import sign_in
+from tests.support.pages.chair import look as look_at
+from tests.support.pages.club import FORM, Club
+from tests.support.pages.club import club as club
 from tests.support.town import PASSWORD, Town
 from tests.support.waiting import until
 from tests.web.console import Console
 from tests.web.controls import choose_from_menu, sign_out
 from tests.web.list_table import answer, leave_table, row_in
 from tests.web.shots import SMALL, flaws
-from tests.web.test_chair import look as look_at
-from tests.web.test_console import Club
-from tests.web.test_console import club as club
-from tests.web.test_signin import sign_in
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
-FORM = "new/start"
 REMEMBER_ANOTHER_FINGERPRINT = """async () => {
   const { openStore } = await importAsPage("lib/client/store.mjs");
   const { recordsOf, STORE } = await importAsPage("schemes/mixnet/trustee/records.mjs");

@@ -11,19 +11,12 @@ from ballot.ledger.format.base64url import b64
 from ballot.node.pages_cli import pages as command
 from tests.stories.console import change, review
 from tests.support.lists import A, B, workbook
+from tests.support.pages.club import Club
+from tests.support.pages.public import made
 from tests.web.controls import choose_from_menu
 from tests.web.shots import Pages
-from tests.web.test_console import Club
 
 EMAIL = "saved@example.org"
-
-
-def made(folder: Path, page: str, *nodes: str) -> tuple[str, Path]:
-    """What the command prints, and the file."""
-    file = folder / f"{page}.html"
-    done = CliRunner().invoke(command, ["file", page, *nodes, "--out", str(file)])
-    assert done.exit_code == 0, done.output
-    return done.output, file
 
 
 @pytest.mark.parametrize("page", ["vote", "meeting", "trustee", "manage"])

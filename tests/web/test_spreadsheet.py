@@ -1,15 +1,8 @@
 """Cells that no spreadsheet runs."""
 
 import json
-from typing import Any
 
-from tests.support import node
-
-
-def run(module: str, expression: str) -> Any:
-    """What an expression over a module of the console, called `it`, gives."""
-    [found] = node.evaluate(f'import * as it from "./web/manage/{module}"; console.log(JSON.stringify({expression}))')
-    return found
+from tests.support.pages.console_modules import run
 
 
 def test_no_cell_of_an_export_runs_as_a_formula() -> None:

@@ -6,10 +6,13 @@ from playwright.async_api import expect
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64
 from ballot.lists.members import RollMember
-from tests.cluster.test_erasure_keeps_the_record import erase, stored
-from tests.cluster.test_meetings import motion
-from tests.cluster.test_tidying import server  # noqa: F401
 from tests.stories.people import confirm, look, press, says
+from tests.support.api.erasure import (
+    erase,
+    server,  # noqa: F401
+    stored,
+)
+from tests.support.api.hall import motion
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.controls import choose_from_menu, go
 from tests.web.result import open_remarks

@@ -4,7 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
-from tests.web.test_record import vote
+from tests.support.pages.record import vote
 from tests.world.rounds import office
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]

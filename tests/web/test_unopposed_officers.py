@@ -11,10 +11,10 @@ from tests.stories.people import confirm, look, press, says
 from tests.support import node
 from tests.support.drafting import Committee, contest
 from tests.support.nominating import NAMES, Society
+from tests.support.pages.club import club as club
 from tests.web.console import signed_in
 from tests.web.controls import go
 from tests.web.desk import choose_item
-from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

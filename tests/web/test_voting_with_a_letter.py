@@ -6,10 +6,11 @@ from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes, orders
 from tests.support.coded import Coded, in_days
+from tests.support.pages.booth import COUNT_TAPS
+from tests.support.pages.letters import code_of, link_of, short_id, typed
+from tests.support.pages.public import made
 from tests.web.polls import cast
 from tests.web.shots import SMALL, flaws
-from tests.web.test_booth import COUNT_TAPS
-from tests.web.test_single_file import made
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -17,29 +18,10 @@ IN_ARABIC = "localStorage.setItem('language', 'ar')"
 ABOUT = {"organised_by": "Harbour Club", "contact": "chair@example.org"}
 
 
-def code_of(election, place, way="code", issue=1):
-    made_by = codes.fingerprint(election.key.public, way)
-    return codes.make_code(election.seed, election.id, election.voters[place], issue, made_by)
-
-
-def link_of(election, place, way="code", issue=1):
-    link = codes.Link(election.id, code_of(election, place, way, issue), codes.fingerprint(election.key.public, way))
-    return codes.write_link("", link)
-
-
-def short_id(member):
-    return "#" + member.replace("-", "").replace("_", "")[:5].upper()
-
-
 async def vote(page):
     await page.tap("#question-0 >> text=Banana")
     await page.tap("button.main")
     await cast(page)
-
-
-async def typed(page, code):
-    await page.fill("#voting-code", code)
-    await page.press("#voting-code", "Enter")
 
 
 async def vote_also_as_proxy(page, member):

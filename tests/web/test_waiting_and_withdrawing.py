@@ -9,13 +9,16 @@ from ballot.client.trustee import Trustee
 from ballot.client.voter import NotReady
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
-from tests.cluster.test_commands import Shell
 from tests.support.mail import text_of
+from tests.support.pages.club import (
+    CHAIR,
+    club,  # noqa: F401
+)
+from tests.support.shell import Shell
 from tests.support.town import refusal
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.polls import Polls, cast
 from tests.web.shots import flaws
-from tests.web.test_console import CHAIR, club  # noqa: F401
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -20,8 +20,6 @@ from ballot.host.config import HostConfig, HostError, HostFolder
 from ballot.host.retention import BackupRecord, records_in
 from ballot.host.service import require_usable, unit_text
 from ballot.local.programs import postgres_account
-from tests.mail.test_oauth import SECRET as CLIENT_SECRET
-from tests.mail.test_oauth import serving_oauth
 from tests.support import postfix
 from tests.support.dovecot import running_dovecot
 from tests.support.hosting import (
@@ -37,6 +35,8 @@ from tests.support.hosting import (
     wait_until,
 )
 from tests.support.provider import CLIENT, SECRET, running_provider
+from tests.support.smtp import SECRET as CLIENT_SECRET
+from tests.support.smtp import serving_oauth
 
 pytestmark = needs_partners
 

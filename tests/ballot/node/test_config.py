@@ -11,22 +11,11 @@ from ballot.keys.certificates import pem
 from ballot.keys.make import dump_genesis
 from ballot.ledger.format import rsa
 from ballot.node.config import ConfigError, Settings, read_settings
+from tests.support.node_settings import COMPLETE, settings
 from tests.world.keys import long_key, node_key
 from tests.world.log import genesis
 
 KEEPALIVES = {name: str(value) for name, value in POSTGRES_OPTIONS.items()}
-COMPLETE = {
-    "BALLOT_NODE": "2",
-    "BALLOT_DSN": "host=db password=dsn-secret",
-    "BALLOT_REDIS_URL": "redis://:redis-secret@cache:6379/0",
-    "BALLOT_STATE": "/var/lib/ballot",
-    "BALLOT_PEERS": "1=one:7100,2=two:7100,3=three:7100",
-    "BALLOT_SMTP_URL": "smtp://user:smtp-secret@mail:587",
-}
-
-
-def settings(**changes: str) -> Settings:
-    return read_settings(COMPLETE | {f"BALLOT_{name}": value for name, value in changes.items()})
 
 
 def test_a_complete_environment_is_read() -> None:

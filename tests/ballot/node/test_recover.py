@@ -15,7 +15,7 @@ from ballot.ledger.store.statefile import Amnesia
 from ballot.local.ports import free_port
 from ballot.node.config import Settings
 from ballot.node.recover import _maybe_running
-from tests.ballot.node.test_config import settings
+from tests.support.node_settings import settings
 from tests.world.log import ORIGIN, genesis, members, node_record
 
 

@@ -11,7 +11,7 @@ from ballot.ledger.format.members import ANNOUNCED, Membership
 from ballot.ledger.format.succession import handover_fields
 from ballot.ledger.members.orders import add_learner, promote, remove, rotate
 from ballot.ledger.raft.belief import Lie
-from tests.ledger.members.test_changes import MEMBERS, NEW, ROTATED, Bench, refused
+from tests.support.membership import MEMBERS, NEW, ROTATED, Bench, refused
 from tests.world.log import chain, follow, notes
 
 

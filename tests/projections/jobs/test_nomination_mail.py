@@ -8,7 +8,7 @@ from ballot.mail.transport import Delivery
 from ballot.projections.elections import nominations
 from ballot.projections.jobs import mail_due, mailing
 from ballot.voting import commands as c
-from tests.projections.jobs.test_mailing import LIFE, Duty
+from tests.support.mailing import LIFE, Duty
 from tests.support.views import connect, store
 from tests.world.log import START_US
 from tests.world.nominations import Nominating

@@ -20,25 +20,13 @@ from ballot.voting.counting.words import conditions
 from ballot.voting.definitions.decision_rules import has_rules_of_version_6
 from ballot.voting.definitions.definition import DefinitionError, Question, Roll, check_questions
 from ballot.voting.definitions.draft import ElectionDraft, common_definition, encode_draft
-from ballot.voting.definitions.entering import as_defined
 from ballot.voting.election.preparing import check_voters
 from ballot.voting.franchise import Franchise
 from ballot.voting.merging import merges
 from ballot.voting.seating.contest import Contest
 from ballot.voting.seating.decision import Ruling, decide_election
 from tests.support import node, statements
-
-YES, NO = [0], [1]
-OWNERS = [{"needs": ">1/2", "of": "roll", "by": "heads"}, {"needs": ">=2/3", "of": "roll", "by": "weight"}]
-HOUSES = [{"needs": ">1/2", "group": "Clergy"}, {"needs": ">1/2", "group": "Laity"}]
-
-
-def motion(**rules):
-    return as_defined(Question("Agreed?", "motion", ["Yes", "No", "Abstain"], 1, rules))
-
-
-def office(**rules):
-    return as_defined(Question("Who?", "plurality", ["Ada", "Bo", "Cy"], 1, rules))
+from tests.support.conditions import HOUSES, NO, OWNERS, YES, motion, office
 
 
 def roll_of(voters):

@@ -11,8 +11,8 @@ from ballot.voting.counting.conditions import Electorate
 from ballot.voting.definitions.definition import Roll
 from ballot.voting.definitions.draft import DraftBody, DraftChange, amended, common_definition, draft_of
 from ballot.voting.definitions.entering import as_defined
+from tests.support.both_audits import report as report
 from tests.support.statements import page_sentences, record_of, sentences
-from tests.voting.test_rounds import report as report
 from tests.world.rounds import Rounds, members, motion
 
 HALF = {"needs": "50%", "of": "roll"}

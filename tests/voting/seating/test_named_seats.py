@@ -14,11 +14,11 @@ from ballot.voting.further_rounds.second_round import next_question
 from ballot.voting.seating.decision_types import LaterRound
 from ballot.voting.seating.editions import CURRENT
 from ballot.voting.seating.unopposed import decide_unopposed
+from tests.support.contests import EMPTY, called, drafted, nominee, saved
 from tests.support.decision_properties import compare_with_browser
 from tests.support.decisions import contest, lettered, ruling
 from tests.support.histories import History
 from tests.support.statements import decision_sentences
-from tests.voting.test_contests import EMPTY, called, drafted, nominee, saved
 
 OFFICES = ["Representative", "Deputy"]
 RULES = {"seats": 2, "seat_names": OFFICES}
