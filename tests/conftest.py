@@ -255,7 +255,7 @@ def town_owner(request: pytest.FixtureRequest) -> str:
 
 
 @pytest.fixture(scope="session")
-def town(town_kind: str, town_owner: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Town]:
+def shared_town(town_kind: str, town_owner: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Town]:
     """Nodes with a PostgreSQL each, and one Redis. Tests that kill a node start it again before they end.
 
     At the end, all that the tests have written into its log must pass the audit.
@@ -269,3 +269,10 @@ def town(town_kind: str, town_owner: str, tmp_path_factory: pytest.TempPathFacto
         shared.run(shared.all_applied())
         report = shared.run(shared.audit())
         assert report.passed, report.findings
+
+
+@pytest.fixture(scope="module")
+def town(shared_town: Town) -> Town:
+    """Gives each file the shared town with a new organiser, so that it meets nothing of another file's organiser."""
+    shared_town.run(shared_town.replace_organiser())
+    return shared_town

@@ -137,6 +137,15 @@ class Town:
         await self.cluster.grant(account.email, "organiser")
         return account
 
+    async def replace_organiser(self) -> None:
+        """Puts a new organiser, who has no elections and no mail about any, in the place of the present one."""
+        account = await self.account(f"organiser{next(self.numbers)}@example.org", password=True)
+        await self.cluster.grant(account.email, "organiser")
+        self.organiser_account = account
+        self.organiser = Organiser(account.api)
+        self._renewed_at = monotonic()
+        await self.all_applied()
+
     def stop(self) -> None:
         """Also after a start that failed half way."""
         try:

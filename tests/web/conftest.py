@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 import pytest
+from playwright.async_api import Browser
 
 from tests.support.town import Town
 from tests.web.console import Console
@@ -11,15 +12,20 @@ from tests.web.shots import MISSING, PROGRAM, Pages, browser
 
 
 @pytest.fixture(scope="session")
-def pages(town: Town) -> Iterator[Pages]:
+def shared_browser(shared_town: Town) -> Iterator[Browser]:
     if PROGRAM is None:
         pytest.skip(MISSING)
     opened = browser()
-    yield Pages(town, town.run(opened.__aenter__()))
-    town.run(opened.__aexit__(None, None, None))
+    yield shared_town.run(opened.__aenter__())
+    shared_town.run(opened.__aexit__(None, None, None))
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
+def pages(town: Town, shared_browser: Browser) -> Pages:
+    return Pages(town, shared_browser)
+
+
+@pytest.fixture(scope="module")
 def console(pages: Pages) -> Iterator[Console]:
     console = Console(pages)
     yield console

@@ -1,4 +1,4 @@
-"""The organiser at the console, in one tab that is loaded once for all tests.
+"""The organiser at the console, in one tab that is loaded once for all tests of a file.
 
 Loading the console costs more than most tests of it do. A test needs a page of its own (`Club.hands`) only for another
 person, another device, or something that would outlast it: a reload, a script, a clock, a time zone or a language.
