@@ -6,9 +6,14 @@ import pytest
 from playwright.async_api import Browser
 
 from tests.support.town import Town
+from tests.web import request_delay
 from tests.web.console import Console
 from tests.web.polls import Polls
 from tests.web.shots import MISSING, PROGRAM, Pages, browser
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    request_delay.delay_ms = config.getoption("request_delay")
 
 
 @pytest.fixture(scope="session")

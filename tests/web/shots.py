@@ -14,6 +14,7 @@ from playwright.async_api import Browser, BrowserContext, Error, Page, async_pla
 from ballot.local.programs import package_site
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
+from tests.web.request_delay import delay_requests
 
 # `make` may have unpacked a browser into the virtual environment. chromium.sh looks for it on the path too.
 os.environ["PATH"] += os.pathsep + str(Path(sys.prefix, "debian", "bin"))
@@ -87,6 +88,7 @@ async def profile(chromium: Browser, size: str, script: str = "", **more: Any) -
     complaints: list[str] = []
     context.on("weberror", lambda found: complaints.append(str(found.error)))
     context.on("console", lambda said: complaints.append(said.text) if "Security Policy" in said.text else None)
+    await delay_requests(context)
     await context.add_init_script(f"if (location.protocol !== 'about:') {{ {OF_2022} {IMPORT_AS_PAGE} {script} }}")
     try:
         yield context
