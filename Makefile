@@ -32,7 +32,7 @@ SCRIPTS = .ci/run $(wildcard deploy/*.sh deploy/*/*.sh scripts/*.sh tests/*/*.sh
 .DEFAULT_GOAL := help
 .PHONY: help venv python redis browser demo up test test-all unit election-test slow-test cluster-test story-test test-long \
 	test-versions wheel wheels test-compiled fuzz-api mutations search sim chaos load fuzz release-check swarm-test compose-test \
-	story-minutes host-test bench bench-loops city golden lock pictures audit lint client generate fmt clean
+	quick-test extended-test story-minutes host-test bench bench-loops city golden lock pictures audit lint client generate fmt clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-15s %s\n", $$1, $$2}' Makefile
@@ -68,7 +68,7 @@ $(DEMO_STAMP): setup.cfg pyproject.toml deploy/demo-requirements.txt | python
 	$(BIN)/python -m pip install --quiet --no-build-isolation --no-deps -e .
 	@touch $@
 
-unit slow-test mutations test-long cluster-test story-test election-test bench-loops pictures: redis browser
+quick-test extended-test unit slow-test mutations test-long cluster-test story-test election-test bench-loops pictures: redis browser
 test-versions test-compiled fuzz-api search chaos load bench city: redis
 
 $(TOOLS)/bin/uv:
@@ -94,21 +94,27 @@ demo: redis $(DEMO_STAMP) ## run a whole election on a three-node cluster (BALLO
 up: redis $(DEMO_STAMP) ## start a three-node cluster on this machine, with its own PostgreSQL and Redis
 	$(BIN)/ballot up --drills
 
-test: lint unit election-test ## for every change: style, types, the quick tests, and one whole election in a browser
+test: lint quick-test ## for every change: style, types, and the quick tests
 
-test-all: test slow-test cluster-test mutations ## everything that CI runs
+test-all: test slow-test mutations cluster-test extended-test ## all tests that CI runs, and the extended ones
 
-unit: $(STAMP) $(NODE_STAMP) ## run the quick tests, which start no server, on all cores
-	$(ALL_CORES) -m 'not ($(SERVERS) or slow or long or mutation)'
+quick-test: $(STAMP) $(NODE_STAMP) ## run the unit tests, the core's tests on real servers, and one election in a browser
+	$(TEST_FILES) --tier=quick
+
+unit: $(STAMP) $(NODE_STAMP) ## run only the quick tests that start no server, on all cores
+	$(ALL_CORES) --tier=quick -m 'not ($(SERVERS))'
 
 election-test: $(STAMP) $(NODE_STAMP) ## hold one whole election in a browser, on real servers
 	$(BIN)/python -m pytest $(ELECTION)
 
 slow-test: $(STAMP) $(NODE_STAMP) ## run the tests that start no server but take long: simulation, fuzzing, forged logs
-	$(ALL_CORES) -m 'slow and not ($(SERVERS) or long or mutation)'
+	$(ALL_CORES) --tier=slow
 
-cluster-test: $(STAMP) $(NODE_STAMP) ## run the other tests that start real servers, with the stories and the README's commands
-	$(TEST_FILES) -m '($(SERVERS)) and not long' --ignore $(ELECTION)
+cluster-test: $(STAMP) $(NODE_STAMP) ## run the other tests that start real servers, with one story and the README's commands
+	$(TEST_FILES) --tier=cluster
+
+extended-test: $(STAMP) $(NODE_STAMP) ## run what CI leaves out of test-all: stories, random clubs, whole hosts, older upgrades
+	$(TEST_FILES) --tier=extended
 
 story-test: $(STAMP) $(NODE_STAMP) ## run only the stories, in which made-up organisations hold their votes with real settings
 	$(TEST_FILES) tests/stories
@@ -118,7 +124,7 @@ story-minutes: $(STAMP) $(NODE_STAMP) ## play the stories, and renew their minut
 	RENEW_MINUTES=1 $(BIN)/python -m tests.release.full_size
 
 test-long: $(STAMP) $(NODE_STAMP) ## run what make test-all leaves out: rare procedures, and all forged entries
-	$(TEST_FILES) -m long
+	$(TEST_FILES) --tier=long
 
 test-versions: wheel $(TOOLS)/bin/uv ## hold the demo with the oldest packages allowed, and the newest (PYTHONS="python3.14")
 	$(call DEMO_WITH,$(BIN)/python,lowest-direct)

@@ -26,15 +26,19 @@ from ballot.local.cluster import Cluster
 from ballot.local.embedded import EmbeddedPostgres, EmbeddedRedis
 from ballot.local.ports import free_port
 from ballot.redis_clients import make_redis
+from tests.support import closing_checks
 from tests.support.guards import run_without_guards
 from tests.support.in_process import InProcessCluster
 from tests.support.postgres import empty, running_postgres
 from tests.support.processor_time import ProcessorTime
 from tests.support.selection import may_be_selected
-from tests.support.town import Town, running_town
+from tests.support.tiers import TIERS, report_omissions, select_tier
+from tests.support.town import FAILOVER, Town, running_town
 from tests.support.waiting import PATIENCE_S
 from tests.support.witnesses import WITNESS
 from tests.world.keys import quick_key
+
+pytest.register_assert_rewrite("tests.support.api", "tests.support.both_audits", "tests.support.pages")
 
 # How long an example takes says something about the machine, not about the code.
 settings.register_profile("any speed", deadline=None, suppress_health_check=[HealthCheck.too_slow])
@@ -42,12 +46,15 @@ settings.load_profile("any speed")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--tier", choices=TIERS, help="run one tier; quick, unless files or marks are named")
     parser.addoption("--mutations", action="store_true", help="run each test again without the guards that it names")
     parser.addoption("--processor-time", type=int, metavar="N", help="list the N files that cost the most")
     parser.addoption("--request-delay", type=int, default=0, metavar="MS", help="delay the API requests of every page")
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    select_tier(config)
+    config.pluginmanager.register(closing_checks)
     if listed_files := config.getoption("processor_time"):
         config.pluginmanager.register(ProcessorTime(listed_files))
     # Browsers and servers exchange many small messages, and need a tenth less time if these do not interrupt them.
@@ -74,6 +81,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         skipped.setdefault(report.longrepr[2].removeprefix("Skipped: "), []).append(report.nodeid.partition("::")[0])
     for reason, files in skipped.items():
         terminalreporter.line(f"NOT TESTED, {len(files)} in {', '.join(sorted(set(files)))}: {reason}", yellow=True)
+    report_omissions(terminalreporter)
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -131,8 +139,8 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     return None if may_be_selected(collection_path.read_text(), expression) else True
 
 
-SHARED_TOWNS = {"three_nodes": (Cluster, 3), "in_process": (InProcessCluster, 1)}
-"""The kinds of the shared town, in the order in which their tests run. A file chooses the second by a mark."""
+SHARED_TOWNS = {"failover": (Cluster, 3), "three_nodes": (Cluster, 3), "in_process": (InProcessCluster, 1)}
+"""The kinds of the shared town, in the order in which their tests run. A mark chooses the first or the last."""
 
 
 def _town_kind(test: pytest.Item) -> str:
@@ -255,7 +263,9 @@ def town_owner(request: pytest.FixtureRequest) -> str:
 
 
 @pytest.fixture(scope="session")
-def shared_town(town_kind: str, town_owner: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Town]:
+def shared_town(
+    town_kind: str, town_owner: str, pytestconfig: pytest.Config, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[Town]:
     """Nodes with a PostgreSQL each, and one Redis. Tests that kill a node start it again before they end.
 
     At the end, all that the tests have written into its log must pass the audit.
@@ -263,12 +273,16 @@ def shared_town(town_kind: str, town_owner: str, tmp_path_factory: pytest.TempPa
     settings = {"BALLOT_DRILLS": "1", "BALLOT_TURNOUT_S": "4", "BALLOT_WITNESSES": WITNESS.vkey}
     # As `ballot up` starts it: with a page for everybody's mail, and a link for the first organiser.
     settings["BALLOT_LOCAL"] = str(tmp_path_factory.mktemp("local"))
+    if town_kind == "failover":
+        settings |= FAILOVER
     # The more is logged, the more could be told: `tests/cluster/test_secrets.py` looks for secrets in it.
     with contextmanager(running_town)(*SHARED_TOWNS[town_kind], **settings, BALLOT_LOG_LEVEL="debug") as shared:
+        shared.is_shared = not town_owner
         yield shared
-        shared.run(shared.all_applied())
-        report = shared.run(shared.audit())
-        assert report.passed, report.findings
+        with closing_checks.closing_check(pytestconfig, f"closing_audit[{town_owner or town_kind}]"):
+            shared.run(shared.all_applied())
+            report = shared.run(shared.audit())
+            assert report.passed, report.findings
 
 
 @pytest.fixture(scope="module")

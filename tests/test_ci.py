@@ -1,15 +1,19 @@
 """CI names whatever failed, and leaves out no file that has a wanted test."""
 
 import os
+import re
 import subprocess
+from itertools import combinations
 from pathlib import Path
 
 import pytest
+from _pytest.mark.expression import Expression
 
 from tests.support.selection import may_be_selected
+from tests.support.tiers import TIERS
 
 SCRIPT = (Path(__file__).parents[1] / ".ci" / "run").read_text()
-TARGETS = ("audit", "lint", "unit", "slow-test", "mutations", "election-test", "cluster-test")
+TARGETS = ("audit", "lint", "quick-test", "slow-test", "mutations", "cluster-test")
 MAKEFILE = f"""
 venv node_modules/.installed:
 {" ".join(TARGETS)}:
@@ -55,3 +59,17 @@ def test_the_linters_findings_come_after_all_tracebacks(tmp_path):
 def test_a_file_is_read_if_any_of_its_tests_could_be_wanted(source, wanted_by):
     expressions = ("not red", "red and not blue", "blue")
     assert [expression for expression in expressions if may_be_selected(source, expression)] == wanted_by
+
+
+def test_ci_and_the_extended_tests_together_are_test_all():
+    makefile = (Path(__file__).parents[1] / "Makefile").read_text()
+    parts = " ".join(re.findall(r"^test(?:-all)?: (.*) ##", makefile, re.MULTILINE)).split()
+    assert {*parts, "audit"} == {*TARGETS, "test", "extended-test"}
+
+
+def test_every_test_is_in_one_tier_whatever_its_marks():
+    names = ("core", "cluster", "chaos", "demo", "slow", "extended", "long")
+    tiers = [Expression.compile(expression) for expression in TIERS.values()]
+    for size in range(len(names) + 1):
+        for marks in combinations(names, size):
+            assert sum(tier.evaluate(marks.__contains__) for tier in tiers) == 1, marks

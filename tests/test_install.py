@@ -16,7 +16,7 @@ ROOT = Path(__file__).parents[1]
 SERVER = ("falcon", "gunicorn", "psycopg", "redis", "jwt", "uvloop", "prometheus_client", "zxcvbn")
 GOLDEN = ROOT / "tests" / "data" / "golden" / "cluster.ballots.gz"
 
-pytestmark = needs_git
+pytestmark = [needs_git, pytest.mark.slow]
 
 UNIX_MODULES = ("fcntl", "grp", "pwd", "resource", "termios")
 UNIX_NAMES = (

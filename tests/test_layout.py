@@ -187,3 +187,21 @@ def test_a_class_name_means_one_thing() -> None:
         if {"Routes", "TableRow"}.isdisjoint(map(ast.unparse, node.bases))
     )
     assert {name for name, count in names.items() if count > 1} == NAMES_USED_TWICE
+
+
+def test_nothing_imports_from_a_test_file() -> None:
+    """What several files need belongs in tests/support/."""
+    statement = re.compile(r"^\s*(?:from|import) (?:tests\b|\.).*?\b(test_\w+)", re.MULTILINE)
+    wrong = [
+        f"{path.relative_to(ROOT)} imports {name}"
+        for path in [*sources("tests"), *sources("bench")]
+        for name in statement.findall(path.read_text())
+        if name != path.stem
+    ]
+    assert wrong == []
+
+
+def test_the_tests_of_routes_lie_in_their_topics_folder() -> None:
+    in_process = re.compile(r"mark\.in_process|InProcessCluster")
+    assert [path.name for path in sources("tests/cluster") if in_process.search(path.read_text())] == []
+    assert list(ROOT.glob("tests/api/test_*.py")) == []

@@ -6,7 +6,6 @@ import os
 import sys
 from collections.abc import Iterable, Iterator
 from contextlib import closing, suppress
-from datetime import UTC, datetime, timedelta
 from functools import partial
 from signal import SIGCONT, SIGSTOP
 
@@ -44,7 +43,8 @@ from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.cluster
 
-BAD, TRIES, CLOSES_IN_S = 1, 5, 15
+BAD = 1
+TRIES = 5
 
 
 class OneBadNode(ClusterNode):
@@ -368,13 +368,13 @@ async def test_a_leader_that_does_not_close_on_time_loses_the_lead_and_cannot_ta
     voter = await town.voter(first=1)
     election = await town.draft([voter])
     assert (await as_bad_leader(town, CLING)).refusal == "Clinging"
-    closes = datetime.now(UTC) + timedelta(seconds=CLOSES_IN_S)
+    closes = town.deadline()
     await town.organiser.amend(election, {"closes_at": closes.isoformat()})
     await town.organiser.open(election)
     await town.caught_up()
-    # This is not too late even after the deadline: the leader's time stands still, and the others are patient.
     await town.vote(voter, await voter.fetch_election(election), first=1)
     assert (await submitted(town.cluster.nodes[BAD - 1], IGNORE)).refusal == "Ignoring"
+    await town.advance_clock(closes)
     await until(lambda: "does not open or close an election on time" in town.cluster.nodes[1].log.read_text())
     watching = Organiser(voter.account.api)
     await watching.wait_for(election, ["tallied"], PATIENCE_S)

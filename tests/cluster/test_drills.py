@@ -13,7 +13,7 @@ from ballot.drills.runner import DRILLS
 from tests.support.town import Town
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.core, pytest.mark.failover]
 
 # Shorter first, and the one that ends a leader last.
 IN_TURN = sorted(DRILLS, key=lambda name: name == "failover")

@@ -12,6 +12,7 @@ from ballot.local.cluster import ClusterNode
 from tests.support.api.accounts import begun
 from tests.support.api.erasure import mailed
 from tests.support.api.stored import private_parts
+from tests.support.resending import final_answer
 from tests.support.town import Town, refusal
 from tests.support.waiting import until
 
@@ -43,7 +44,7 @@ async def test_a_person_leaves_every_node_and_nobody_else_is_lost(town: Town) ->
         casts = []
         for voter in (gone, *others):
             await town.ready_to_cast(voter, election)
-            casts.append(int((await voter.cast(election, 0)).json()["index"]))
+            casts.append(int((await final_answer(voter.cast, election, 0)).json()["index"]))
         assert await refusal(gone.account.erase()) == "OnActiveRoll"
         await town.counted(election.id)
         await mailed(town, election.id)
@@ -68,7 +69,7 @@ async def test_the_casts_of_an_election_cancelled_while_open_leave_every_node(to
     for election in (over, other, over):
         voter = voters[len(casts.get(election.id, []))]
         await town.ready_to_cast(voter, election)
-        casts.setdefault(election.id, []).append(int((await voter.cast(election, 0)).json()["index"]))
+        casts.setdefault(election.id, []).append(int((await final_answer(voter.cast, election, 0)).json()["index"]))
     await town.organiser.cancel(over.id)
     await until(lambda: not any(private_parts(node).keys() & casts[over.id] for node in town.cluster.nodes))
     await town.caught_up()

@@ -16,12 +16,13 @@ from ballot.node.serve import node_command, stop_all
 from ballot.projections.jobs.mailing import BATCH
 from tests.chaos.machines import send, with_descendants
 from tests.support.api.hall import YES, called, hall_of, motion
-from tests.support.api.mail import settled
+from tests.support.api.mail import mail_counts
 from tests.support.api.votes import outcome
+from tests.support.resending import final_answer
 from tests.support.town import FRUIT, PASSWORD, Town, sealed
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.core, pytest.mark.failover]
 
 MORE_THAN_A_BATCH = BATCH + 30
 
@@ -41,7 +42,7 @@ async def test_casts_that_arrive_at_once_get_one_entry_and_one_receipt(town: Tow
     voter = await town.voter()
     election = await town.opened([voter])
     await town.ready_to_cast(voter, election)
-    replies = await asyncio.gather(*(voter.cast(election, node % 3) for node in range(9)))
+    replies = await asyncio.gather(*(final_answer(voter.cast, election, node % 3) for node in range(9)))
     assert sorted(reply.status for reply in replies) == [200] * 8 + [201]
     answers = [reply.json() for reply in replies]
     assert len({(answer["index"], answer["header"], answer["salt"]) for answer in answers}) == 1
@@ -184,7 +185,7 @@ async def test_everybody_is_invited_once_though_the_leader_is_killed_on_the_way(
     await until(lambda: bool(town.letters(title)))
     victim = town.cluster.nodes[await town.leader() - 1]
     victim.kill_ledger()
-    found = await settled(town, election, MORE_THAN_A_BATCH - BATCH)
+    found = await mail_counts(town, election, MORE_THAN_A_BATCH - BATCH)
     victim.start_ledger()
     await asyncio.to_thread(town.cluster.wait_ready)
     got = Counter(str(message["To"]) for message in town.letters(title))

@@ -38,7 +38,7 @@ from tests.support.town import refusal
 ROOT = Path(__file__).parents[2]
 ADA, BOB, CY = VOTERS
 
-pytestmark = [pytest.mark.cluster, needs_partners]
+pytestmark = [pytest.mark.cluster, needs_partners, pytest.mark.extended]
 
 
 @pytest.fixture

@@ -33,7 +33,7 @@ from tests.support.waiting import PATIENCE_S
 ADA, BOB, CY = VOTERS
 FIRST, SECOND, THIRD = "localhost", "127.0.0.2", "127.0.0.3"
 
-pytestmark = [pytest.mark.cluster, needs_partners]
+pytestmark = [pytest.mark.cluster, needs_partners, pytest.mark.extended]
 
 
 def two_free_ports(outside: Outside) -> int:

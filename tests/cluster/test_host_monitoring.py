@@ -16,7 +16,7 @@ from ballot.host.config import HostConfig, HostError
 from ballot.http.views.host import read_status
 from tests.support.hosting import ADMIN, NAME, SENDER, ask, needs_partners, outside_world, wait_until
 
-pytestmark = [pytest.mark.cluster, needs_partners]
+pytestmark = [pytest.mark.cluster, needs_partners, pytest.mark.extended]
 
 ADDRESS = "127.0.0.2"
 # A real proxy has port 443.

@@ -43,7 +43,7 @@ signal.signal(signal.SIGUSR1, lambda *_: setattr(health, "HUNG_S", 20))
 main()"""
 """It ends a process that hangs only after SIGUSR1, so that even a slow doctor finds the hang."""
 
-pytestmark = [pytest.mark.cluster, needs_partners]
+pytestmark = [pytest.mark.cluster, needs_partners, pytest.mark.extended]
 
 
 @pytest.fixture

@@ -8,6 +8,7 @@ from ballot.schemes.mixnet.client.trustee import SecondInput
 from ballot.voting.definitions.question import Question
 from ballot.voting.franchise import Franchise
 from tests.support.mix_town import open_mixnet
+from tests.support.resending import final_answer
 from tests.support.town import refusal
 from tests.support.waiting import PATIENCE_S, until
 
@@ -43,7 +44,7 @@ def test_two_of_three_trustees_count_while_the_leader_is_killed(town):
             index = await town.vote(voter, view, answer)
         opened_at = (await town.organiser.close(election))["opened_at"]
         assert openings_with_a_key(town, opened_at) == 3
-        again = await voters[3].cast(views[3], 0)
+        again = await final_answer(voters[3].cast, views[3], 0)
         assert (again.status, again.json()["index"]) == (200, index)
 
         await reaches(ada, "shuffle")

@@ -95,8 +95,8 @@ async def test_nomination_mail_that_waits_survives_a_crash_and_is_sent_once(serv
     await until(lambda: server.letters("AGM", proposer.email))
     assert (await ballot_at(node, "node", "rebuild"))[0] == 0
     await asyncio.to_thread(server.cluster.wait_ready)
-    await call.stand(latecomer)  # Older news would be sent first.
-    await until(lambda: server.letters("AGM", latecomer.email))
+    await call.stand(latecomer)
+    await server.settled()
     assert [len(server.letters("AGM", member.email)) for member in call.members] == [2, 1, 1]
 
 

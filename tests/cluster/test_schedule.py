@@ -1,9 +1,7 @@
 """Opening and closing at their times, by whichever node leads then, exactly once."""
 
 import asyncio
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 
 import pytest
 
@@ -12,64 +10,39 @@ from ballot.ledger.format.entry import Entry
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.core, pytest.mark.failover, pytest.mark.own_town]
 
 ENDED = ("closed", "published", "tallied")
-DUE_IN_S, LASTS = 6.0, timedelta(seconds=1)
-SLOWER = (1, 2, 4, 8)
-"""By so much more time it is tried again, where the machine was too slow to do anything before a time had come."""
-
-
-class TooSlow(Exception):
-    """A time came before the test had done what comes before it."""
 
 
 async def test_elections_open_and_close_at_their_times_once_though_the_leader_is_killed_just_then(town: Town) -> None:
-    for times in SLOWER:
-        with suppress(TooSlow):
-            await hold(town, DUE_IN_S * times)
-            return
-    raise AssertionError("this machine is too slow for anything")
-
-
-async def hold(town: Town, due_in_s: float) -> None:
     """One election opens at the moment at which another closes."""
     voter = await town.voter()
     opening, closing = [await town.draft([voter]) for _ in range(2)]
-    due = datetime.now(UTC) + timedelta(seconds=due_in_s)
-    earlier = due - LASTS
-    with in_time(earlier):
-        for election, opens, closes in ((closing, earlier, due), (opening, due, due + timedelta(days=1))):
-            await town.organiser.amend(election, {"opens_at": opens.isoformat(), "closes_at": closes.isoformat()})
-            assert (await town.organiser.open(election))["status"] == "scheduled"
-        await town.caught_up()
-        early = await voter.fetch_election(opening)
-        with pytest.raises(Refused, match="ElectionNotOpen"):
-            await voter.ask_credential(early)
+    earlier = town.deadline()
+    due = earlier + timedelta(minutes=10)
+    for election, opens, closes in ((closing, earlier, due), (opening, due, due + timedelta(days=1))):
+        await town.organiser.amend(election, {"opens_at": opens.isoformat(), "closes_at": closes.isoformat()})
+        assert (await town.organiser.open(election))["status"] == "scheduled"
+    await town.advance_clock(earlier)
+    await town.organiser.wait_for(closing, ["open"], PATIENCE_S)
+    await town.caught_up()
+    early = await voter.fetch_election(opening)
+    with pytest.raises(Refused, match="ElectionNotOpen"):
+        await voter.ask_credential(early)
     await killed_at(town, due)
     await town.organiser.wait_for(opening, ["open"], PATIENCE_S)
-    await town.organiser.wait_for(closing, ENDED, PATIENCE_S)
-    await town.caught_up()
+    await town.settled()
+    assert (await town.organiser.election(closing))["status"] in ENDED
     await town.ready_to_cast(voter, early)
     times = {("ElectionStarted", closing): earlier, ("ElectionClosed", closing): due, ("ElectionStarted", opening): due}
     check_log(await town.entries(), times)
 
 
-@contextmanager
-def in_time(due: datetime) -> Iterator[None]:
-    """What fails may be blamed on nothing but the time, once that has come."""
-    try:
-        yield
-    except (AssertionError, pytest.fail.Exception, Refused) as error:
-        if datetime.now(UTC) < due:
-            raise
-        raise TooSlow from error
-
-
 async def killed_at(town: Town, due: datetime) -> None:
     """kill -9 of the leader just when something is due; it comes back at once."""
-    await asyncio.sleep(max(0.0, (due - datetime.now(UTC)).total_seconds()))
     victim = town.cluster.nodes[await town.leader() - 1]
+    await town.advance_clock(due)
     victim.kill_ledger()
     victim.start_ledger()
     await asyncio.to_thread(town.cluster.wait_ready)

@@ -17,6 +17,7 @@ from ballot.replay.audit.run import audit
 from ballot.replay.export.records import Record, read_export
 from ballot.replay.receipt import check_in_export, check_receipt
 from tests.support.ledgers import add, remove, status
+from tests.support.resending import final_answer
 from tests.support.town import Town, running_town
 from tests.support.waiting import until
 
@@ -65,7 +66,7 @@ async def fresh_receipt(voter: Voter, election: TrustedElection, node: int, leas
     receipts: list[bytes] = []
 
     async def is_fresh() -> bool:
-        answer = (await voter.cast(election, node)).json()
+        answer = (await final_answer(voter.cast, election, node)).json()
         await voter.accept(election, answer)
         receipts.append(str(answer["receipt"]).encode())
         return read_note(note_of(receipts[-1])).size >= least

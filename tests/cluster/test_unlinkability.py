@@ -11,6 +11,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.replay.export.records import read_export
 from ballot.replay.rebuild.memory import entries_of
 from ballot.schemes.blind.voting.ballot import parse_ballot
+from tests.support.resending import final_answer
 from tests.support.seen_secrets import Seen
 from tests.support.town import Told, Town
 from tests.support.waiting import PATIENCE_S
@@ -27,10 +28,15 @@ async def test_nothing_that_is_answered_ties_a_ballot_to_its_cast_or_to_its_issu
     voters = [await town.voter() for _ in range(VOTERS)]
     election = await town.opened(voters)
     bodies = [await town.ready_to_cast(voter, election, (place % 3,)) for place, voter in enumerate(voters)]
-    casts = [await town.ask("POST", "/api/votes", body=body, node=place % 3) for place, body in enumerate(bodies)]
+    casts = [
+        await final_answer(town.ask, "POST", "/api/votes", body=body, node=place % 3)
+        for place, body in enumerate(bodies)
+    ]
     await town.organiser.close(election.id)
     await town.organiser.wait_for(election.id, ["published", "tallied"], PATIENCE_S)
-    again = [await town.ask("POST", "/api/votes", body=body, node=node) for node in range(3) for body in bodies]
+    again = [
+        await final_answer(town.ask, "POST", "/api/votes", body=body, node=node) for node in range(3) for body in bodies
+    ]
     assert json.loads(one_answer(again))["refusal"] == "AlreadyPublished"
     await town.organiser.wait_for(election.id, ["tallied"], PATIENCE_S)
     check_casts(casts)

@@ -13,6 +13,8 @@ from tests.support.lists import A, B
 from tests.support.page_modules import run_in_page
 from tests.support.untidy_lists import file
 
+pytestmark = pytest.mark.slow
+
 CASES = lists.CASES | untidy_lists.CASES | pasted_lists.CASES
 Result = dict[str, Any]
 

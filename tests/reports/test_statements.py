@@ -35,6 +35,8 @@ from tests.support.decisions import contest, lettered
 from tests.support.histories import random_history, random_list_history
 from tests.support.statements import page_sentences, ported, record_of, sentences
 
+pytestmark = pytest.mark.slow
+
 ENGLISH = catalogue("en")
 CHANGES = [RoundChange("added", [], ["G"]), RoundChange("threshold", ["needs: >1/2", "of: roll"], [])]
 BOTH = [{"needs": ">=2/3", "of": "roll"}, {"needs": ">1/2", "of": "roll", "by": "heads"}]

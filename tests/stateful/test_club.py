@@ -73,7 +73,7 @@ from tests.support.shortcuts import shortcuts
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 SEED = int(os.environ.get("SEARCH_SEED", "1"))
 CLUBS = int(os.environ.get("SEARCH_CLUBS", "5"))

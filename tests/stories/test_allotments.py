@@ -28,7 +28,7 @@ from tests.web.desk import move_on
 from tests.web.result import open_rulings
 from tests.web.shots import device, flaws
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 TITLE, CHAIR = "Mitgliederversammlung 2027", "vorstand@laube.example"
 DETAILS = {"place": "Vereinsheim, Am Bahndamm 3", "chair": "Helga Roth", "minute_taker": "Peter Claßen"}

@@ -29,7 +29,7 @@ from tests.web.desk import move_on
 from tests.web.shots import device, flaws
 from tests.world.keys import quick_ballot_key
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 TITLE, CHAIR = "General meeting of the co-operative", "chair@coop.example"
 HALL = 1000 if IS_FULL_SIZE else 150

@@ -19,7 +19,7 @@ from tests.web.controls import choose_from_menu
 from tests.web.result import open_rulings
 from tests.web.shots import profile
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 TITLE = "Board election"
 EMPLOYERS = {

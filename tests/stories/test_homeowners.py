@@ -12,7 +12,7 @@ from tests.stories.stage import Stage
 from tests.web.list_table import answer, use_column
 from tests.web.shots import PATIENCE_MS
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 TITLE = "The roof of Linden Court"
 SHARES = [

@@ -25,7 +25,7 @@ from tests.support.waiting import PATIENCE_S
 from tests.web.desk import move_on
 from tests.web.shots import device
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 TITLE, CHAIR = "Owners' meeting of 12 Linden Street", "chair@linden.example"
 DETAILS = {"place": "The back room of the Crown", "chair": "Helga Roth", "minute_taker": "Piet Claes"}

@@ -17,7 +17,7 @@ from tests.support.pages.german import de
 from tests.support.waiting import until
 from tests.web.shots import profile
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 TITLE = "Wahlen des Fördervereins"
 QUESTIONS = [

@@ -11,7 +11,7 @@ from tests.web.console import signed_in
 from tests.web.result import open_rulings
 from tests.web.shots import profile
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 LISTS = {
     "Green Campus": ["Ada", "Ben", "Cem", "Dora", "Emil", "Fay", "Gus", "Hana"],

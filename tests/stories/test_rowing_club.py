@@ -19,7 +19,7 @@ from tests.support.hosting import ADMIN, needs_partners
 from tests.support.waiting import PATIENCE_S
 from tests.web.shots import MISSING, PROGRAM, flaws
 
-pytestmark = [pytest.mark.cluster, needs_partners]
+pytestmark = [pytest.mark.cluster, needs_partners, pytest.mark.extended]
 
 TITLE = "Annual vote of the rowing club"
 BOARD = ["Bo", "Cy", "Di", "Ed", "Flo", "Gus", "Hal"]

@@ -13,7 +13,7 @@ from tests.stories.stage import Stage
 from tests.web.console import signed_in
 from tests.web.shots import device
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 CLASSES = [f"{year}{letter}" for year in (1, 2, 3, 4) for letter in "abc"]
 NAMES = ("Anna Berger", "Mehmet Kaya", "Sofia Rossi")

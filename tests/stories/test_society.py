@@ -23,7 +23,7 @@ from tests.support.pages.chair import look
 from tests.support.pages.editor import picture
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 TITLE, SIZE = "Board of the Society of Surveyors", 400
 CANDIDATES = ["Amara", "Bruno", "Chen", "Dagny", "Emeka"]

@@ -14,7 +14,7 @@ from tests.support.waiting import until
 from tests.web.controls import choose_from_menu
 from tests.web.shots import device
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 SECRETARY, SUCCESSOR = "sue@harriers.example", "tom@harriers.example"
 TYPO, MEANT = "Shall we raise the subscription to £54?", "Shall we raise the subscription to £45?"

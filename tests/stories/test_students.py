@@ -16,7 +16,7 @@ from tests.web.console import signed_in
 from tests.web.result import open_rulings
 from tests.web.shots import profile
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 FRENCH = "localStorage.language = 'fr'"
 QUESTIONS = [

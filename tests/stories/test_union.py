@@ -18,7 +18,7 @@ from tests.stories.stage import Stage
 from tests.support.provider import LocalProvider, running_provider
 from tests.web.list_table import use_column
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 TITLE = "Elections of the Harbour Union"
 SIZE = 5000 if IS_FULL_SIZE else 1100

@@ -1,4 +1,4 @@
-"""What must hold for every decision. The unit tests try a few hundred generated elections, and this command more:
+"""What must hold for every decision. The slow tests try a few hundred generated elections, and this command more:
 
 python -m tests.support.decision_properties --elections 100000
 """

@@ -17,6 +17,7 @@ from ballot.voting import codes, orders
 from ballot.voting.definitions.definition import election_id
 from tests.support.directions import answer_to, asking, direct, motions
 from tests.support.mix_town import invite_trustees, make_keys
+from tests.support.resending import final_answer
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
 from tests.world.keys import quick_ballot_key
@@ -159,7 +160,7 @@ class Assembly:
         election = await voter.fetch_election(vote)
         await voter.ask_credential(election)
         voter.fill_in(election, answers)
-        await voter.accept(election, (await voter.cast(election, 0)).json())
+        await voter.accept(election, (await final_answer(voter.cast, election, 0)).json())
 
     async def count(self, vote):
         """Closes a vote, and returns what `counted` does."""

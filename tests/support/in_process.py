@@ -35,6 +35,7 @@ from ballot.node.serve import http_command
 from ballot.node.worker import Protocol, Worker
 from ballot.projections.engine.upkeep import prepare_tables
 from ballot.projections.jobs import counting
+from tests.support.shortcuts.job_probe import with_probe
 from tests.support.waiting import PATIENCE_S
 
 
@@ -155,6 +156,7 @@ class InProcessCluster(Cluster):
             (gasgi, "ASGIProtocol", Protocol),
             (counting, "ProcessPoolExecutor", lambda *arguments, **options: ThreadPoolExecutor(1)),
             (static, "RESCAN_S", 600.0),
+            (run, "_work_while_sound", with_probe(run._work_while_sound)),
             (run, "relax_collector", lambda: None),
             (run, "collect_often", AsyncMock()),
             (bcrypt, "gensalt", lambda rounds: gensalt(4)),

@@ -16,11 +16,13 @@ from tests.world.keys import quick_ballot_key
 PERSONAL_LINK = re.compile(r"http\S+/#[\w-]{22}/link=[\w-]{43}")
 
 
-async def mailed_link(town: Town, election: bytes, email: str, saying: str = "", other_than: str = "") -> str:
-    """The link in a mail to this address that has the words `saying`, once one has come."""
+async def mailed_link(
+    town: Town, election: bytes, email: str, saying: str = "", other_than: str = "", kind: str = ""
+) -> str:
+    """The link in a mail of this kind to this address that has the words `saying`, once one has come."""
 
     def found() -> list[str]:
-        texts = [text for text in map(text_of, town.letters(to=email)) if saying in text]
+        texts = [text for text in map(text_of, town.letters(to=email, kind=kind)) if saying in text]
         links = PERSONAL_LINK.findall("\n".join(texts))
         return [link for link in links if b64(election) in link and link != other_than]
 

@@ -8,11 +8,12 @@ import os
 import ssl
 import warnings
 from collections.abc import Awaitable, Coroutine, Iterator, Mapping, Sequence
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, closing
 from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
 from email import message_from_bytes, policy
 from email.message import EmailMessage
-from functools import cache
+from functools import cache, partial
 from operator import itemgetter
 from pathlib import Path
 from time import monotonic
@@ -33,7 +34,8 @@ from ballot.demo.crowd import Postbox
 from ballot.http.actions.trial_cluster import LocalState
 from ballot.ledger.format.base64url import b64
 from ballot.ledger.format.entry import Entry
-from ballot.local.cluster import Cluster
+from ballot.local.cluster import Cluster, ClusterNode
+from ballot.mail.letter import LANGUAGES, _subject
 from ballot.replay.audit.report import Report
 from ballot.replay.audit.run import audit
 from ballot.replay.export.records import EntryRecord, read_export
@@ -56,6 +58,9 @@ CROWDED = {"BALLOT_HELD_MS": str(HELD_MS), "BALLOT_ELECTION_MS": "900", "BALLOT_
 """Several towns share the processors: their leaders may pause for longer, and spend less on saying that they live.
 No purge replaces tables at a moment that no test has chosen.
 """
+STEADY = {"BALLOT_ELECTION_MS": "5000"}
+"""Keeps a leader through the pauses of a busy machine. Only tests of failover need quick elections."""
+FAILOVER = {"BALLOT_ELECTION_MS": CROWDED["BALLOT_ELECTION_MS"]}
 PASSWORD = "a long enough password for tests"  # noqa: S105
 FRUIT = Question("Which fruit?", "irv", ["Apple", "Banana", "Cherry"], 3)
 
@@ -105,6 +110,8 @@ class Town:
         self._runner = asyncio.Runner()
         self._opened = AsyncExitStack()
         self._renewed_at = 0.0
+        self.is_shared = False
+        self._clock_offset = timedelta()
         self.line: Connections
         self.organiser: Organiser
         self.organiser_account: Account
@@ -241,10 +248,15 @@ class Town:
         ):
             return Told(response.status, response.headers, await response.read())
 
-    def letters(self, ending: str = "", to: str = "") -> list[EmailMessage]:
-        """The mail so far whose subject ends like this, to everybody or to one address, oldest first."""
+    def letters(self, ending: str = "", to: str = "", kind: str = "") -> list[EmailMessage]:
+        """Lists the mail so far, oldest first, by the end of its subject, its recipient and its kind."""
+        wordings = [_subject(kind, language, "", "") for language in LANGUAGES] if kind else [""]
         found = sorted((_read_mail(file.path) for file in os.scandir(self.cluster.mailbox / "new")), key=itemgetter(0))
-        return [mail for _, subject, recipient, mail in found if subject.endswith(ending) and to in ("", recipient)]
+        return [
+            mail
+            for _, subject, recipient, mail in found
+            if subject.endswith(ending) and to in ("", recipient) and any(words in subject for words in wordings)
+        ]
 
     async def caught_up(self, account: Account | None = None) -> None:
         """Returns when every running node has applied what this account last saw, by default the organiser's."""
@@ -260,6 +272,39 @@ class Town:
         """Returns when every running node has applied all that is committed, whoever wrote it and at whichever node."""
         await self.organiser_account.api.ask("GET", "/api/elections?consistency=linearizable")
         await self.caught_up()
+
+    async def settled(self) -> None:
+        """Waits until the nodes' jobs have done all that is due: opening, closing, counting, mailing and purging.
+
+        A mail that a route sends by itself, such as a code, is no job. Nor is a purge due before BALLOT_PURGE_S.
+        """
+
+        async def await_jobs(node: ClusterNode) -> None:
+            with closing(node.client()) as client:
+                await until(partial(client.ask, node.number, "jobs", next(self.numbers)))
+
+        async def is_quiet() -> bool:
+            await self.all_applied()
+            index = self.organiser_account.api.index
+            nodes = [node for node in self.cluster.nodes if node.ledger_pid]
+            await asyncio.gather(*map(await_jobs, nodes))
+            return all([(await self.status(node.number)).get("last") == index for node in nodes])
+
+        await until(is_quiet)
+
+    def deadline(self) -> datetime:
+        """Returns a time that no test reaches by being slow, but only through `advance_clock`."""
+        return (datetime.now(UTC) + self._clock_offset + timedelta(minutes=10)).replace(microsecond=0)
+
+    async def advance_clock(self, moment: datetime) -> None:
+        """Sets every ledger's clock forward, also for its next start. HTTP workers keep theirs. Needs BALLOT_DRILLS."""
+        assert not self.is_shared, "a log's time never goes back: mark this file own_town"
+        self._clock_offset = max(self._clock_offset, moment - datetime.now(UTC))
+        offset_us = self._clock_offset // timedelta(microseconds=1)
+        for node in self.cluster.nodes:
+            node.environment["BALLOT_CLOCK_OFFSET_US"] = str(offset_us)
+            with closing(node.client()) as client:
+                await client.drill(node.number, "skew", offset_us)
 
     async def agrees(self) -> bool:
         """Whether all nodes have the same public state, as soon as they stand at one entry."""
@@ -330,7 +375,8 @@ class Town:
 
 def running_town(kind: type[Cluster] = Cluster, /, nodes: int = 3, **settings: str) -> Iterator[Town]:
     """A town on a cluster of its own, with these settings on every node; to be made a fixture."""
-    town = Town(kind.temporary(nodes=nodes, settings=CROWDED | shortcuts() | settings))
+    timeouts = STEADY if nodes > 1 else {}
+    town = Town(kind.temporary(nodes=nodes, settings=CROWDED | timeouts | shortcuts() | settings))
     try:
         prepare_databases(town.cluster.folder, nodes)
         town.start()

@@ -62,6 +62,13 @@ def test_the_same_command_again_is_the_same_entry() -> None:
             assert made.submit(command) == Known(index[number]), type(command).__name__
 
 
+def test_a_double_vote_is_refused_and_leaves_no_entry() -> None:
+    ledger = voted()
+    entries = list(ledger.entries)
+    refused(ledger, LIFE.cast(LIFE.voters[0], "no"), "AlreadyCast")
+    assert ledger.entries == entries
+
+
 def test_a_cast_is_known_until_it_is_published_and_from_then_on_all_are_answered_alike() -> None:
     """Whoever reads the board can send its ballots again, and learns nothing but that they are on the board."""
     made = closed()

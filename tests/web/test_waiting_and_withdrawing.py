@@ -20,7 +20,7 @@ from tests.support.waiting import PATIENCE_S, until
 from tests.web.polls import Polls, cast
 from tests.web.shots import flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 OPENING = {"TrusteeKeyReleased", "TallySeeds", "CountAttested", "TallyPublished"}
 PATIENT = """
@@ -139,16 +139,6 @@ async def test_a_candidate_withdraws_from_an_open_ballot_and_the_organiser_start
         await start_the_count(sue.page)
 
 
-async def open_to_be_counted_soon(organiser, election):
-    """On a busy machine the time may pass before the opening, which is then refused."""
-    for seconds in (2, 8, 32):
-        await organiser.amend(election, {"counts_at": (datetime.now(UTC) + timedelta(seconds=seconds)).isoformat()})
-        if not (refused := await refusal(organiser.open(election))):
-            return
-        assert refused == "BadDefinition"
-    raise AssertionError("it does not open")
-
-
 async def test_trustees_are_called_only_when_the_time_of_the_count_has_come(club, tmp_path):  # noqa: F811
     town, voter = club.town, await club.town.voter()
     otto = Shell(town, tmp_path, "oswin@example.org", "organiser", "--login", str(tmp_path / "login"))
@@ -173,8 +163,12 @@ async def test_trustees_are_called_only_when_the_time_of_the_count_has_come(club
 
     # Meanwhile, another count begins by itself.
     other = await town.draft([voter])
-    await open_to_be_counted_soon(town.organiser, other)
+    counts_at = town.deadline()
+    await town.organiser.amend(other, {"counts_at": counts_at.isoformat()})
+    await town.organiser.open(other)
     await town.organiser.close(other)
+    await town.advance_clock(counts_at)
+    await town.settled()
     assert (await town.organiser.wait_for(other, ["tallied"], PATIENCE_S))["corrections"] == []
     assert not town.letters("Your key is needed: Dinner")
 

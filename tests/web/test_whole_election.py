@@ -11,7 +11,7 @@ from tests.support.town import Town
 from tests.web.polls import only_posts
 from tests.web.shots import Pages
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.core, pytest.mark.failover, pytest.mark.own_town]
 
 CANDIDATES = ["Ada", "Grace", "Katherine"]
 VOTES = {"ben@club.example": ["Katherine", "Ada"], "cleo@club.example": ["Katherine"]}

@@ -215,6 +215,7 @@ async def test_proposing_somebody_shows_nothing_of_her_unlisted_nomination(town)
     await society.enter(CY)  # Its mail is sent last.
     await until(lambda: town.letters(society.title, society.emails[CY]))
     await until(lambda: any("Too late." in text_of(mail) for mail in town.letters(society.title, ada.email)))
+    await town.settled()
     assert not town.letters(society.title, bo.email)
 
 

@@ -15,7 +15,7 @@ from tests.support.api.hall import motion
 from tests.support.town import FRUIT, PASSWORD, Town, refusal
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 
 async def test_the_treasurer_helps_without_a_role_and_the_log_says_who_did_what(town: Town) -> None:
@@ -169,15 +169,10 @@ async def test_an_erasure_waits_while_the_records_are_kept_and_says_until_when(t
 
 
 async def test_an_erasure_that_waited_happens_by_itself(town: Town) -> None:
-    for seconds in (1, 4, 16, 64):  # On a busy machine the time may have come before the erasure is asked for.
-        member, committee = await on_a_cancelled_roll(town)
-        kept_until = datetime.now(UTC).replace(microsecond=0) + timedelta(seconds=seconds + 1)
-        if not await refusal(committee.keep_records(kept_until)) and await member.erase() == kept_until:
-            break
-    else:
-        raise AssertionError("no erasure had to wait")
-
-    async def is_erased() -> bool:
-        return (await town.ask("GET", "/api/auth/me", member)).status == 401
-
-    await until(is_erased)
+    member, committee = await on_a_cancelled_roll(town)
+    kept_until = town.deadline()
+    await committee.keep_records(kept_until)
+    assert await member.erase() == kept_until
+    await town.advance_clock(kept_until)
+    await town.settled()
+    assert (await town.ask("GET", "/api/auth/me", member)).status == 401

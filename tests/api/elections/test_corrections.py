@@ -10,6 +10,7 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64
 from ballot.people.election_file import EXAMPLE
 from tests.support.api.mail import mailed
+from tests.support.resending import final_answer
 from tests.support.shell import QuickShell
 from tests.support.town import FRUIT, Town, refusal
 from tests.support.waiting import PATIENCE_S
@@ -70,7 +71,7 @@ async def test_a_misspelt_name_is_corrected_and_the_vote_begins_at_once_and_last
     believed = await voter.fetch_election(election)
     assert (believed.notice, believed.closes_us) == (text, (closes + DAY).timestamp() * 1e6)
     await town.ready_to_cast(voter, before_the_start)
-    assert await voter.accept(before_the_start, (await voter.cast(before_the_start, 0)).json())
+    assert await voter.accept(before_the_start, (await final_answer(voter.cast, before_the_start, 0)).json())
     await organiser.close(election)
     await organiser.wait_for(election, ["tallied"], PATIENCE_S)
     assert await refusal(organiser.give_up(election, "We lost.")) == "TooLate"

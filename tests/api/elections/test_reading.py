@@ -17,7 +17,7 @@ from tests.support.api.votes import QUESTION
 from tests.support.town import FRUIT, Town
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.core]
 
 
 async def test_an_election_for_everyone_is_shown_without_a_token_once_it_is_no_draft(town: Town) -> None:

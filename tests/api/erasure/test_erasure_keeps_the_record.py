@@ -6,7 +6,6 @@ import os
 import random
 import re
 from contextlib import suppress
-from datetime import UTC, datetime, timedelta
 from itertools import chain
 
 import pytest
@@ -49,7 +48,7 @@ NOTE = "Personal details have since been erased from the records. The figures ar
 
 @pytest.fixture(scope="module")
 def server():
-    yield from running_town(InProcessCluster, nodes=1, BALLOT_PURGE_S="1")
+    yield from running_town(InProcessCluster, nodes=1, BALLOT_PURGE_S="1", BALLOT_DRILLS="1")
 
 
 @pytest.fixture(autouse=True)
@@ -300,8 +299,7 @@ async def assert_nowhere(club, members, staying=()):
     for member in members:
         assert await refusal(signed_in(club.server, club.code_keys[member.email])) == "CodeEnded"
     [node] = club.server.cluster.nodes
-    pending = "select 1 from ledger_cleared where name in ('ledger_private', 'mail') and cleared_at > purged_at"
-    await until(lambda: not query(node, pending))  # A dump fails if the purge drops a table that it has listed.
+    await club.server.settled()  # A dump fails if the purge drops a table that it has listed.
     dump = await asyncio.to_thread(postgres_tool, "pg_dump", node.settings.dsn)
     details = [detail for member in members for detail in (member.name, member.email) if detail not in staying]
     details += [word for member in members for word in club.secrets.get(member.email, ())]
@@ -474,13 +472,18 @@ async def test_a_waiting_request_outlives_the_roll_on_which_it_was_made_and_keep
     await server.organiser.upload_roll(test, [member])
     await server.organiser.cancel(test)
     [voter] = [voter["id"] async for voter in server.organiser.voters(test)]
-    soon = (datetime.now(UTC) + timedelta(seconds=5)).isoformat()
-    await ask(server.organiser_account, "PUT", f"/api/elections/{b64(chair.meeting)}/retention", {"until": soon})
+    deadline = server.deadline()
+    await ask(
+        server.organiser_account,
+        "PUT",
+        f"/api/elections/{b64(chair.meeting)}/retention",
+        {"until": deadline.isoformat()},
+    )
     await ask(admin, "POST", f"/api/users/{voter}/erase", {})
     await ask(server.organiser_account, "POST", f"/api/elections/{b64(test)}/erasure", {})
-    await until(
-        lambda: not query(server.cluster.nodes[0], "select 1 from roll_tags where election = %s", chair.meeting)
-    )
+    await server.advance_clock(deadline)
+    await server.settled()
+    assert not query(server.cluster.nodes[0], "select 1 from roll_tags where election = %s", chair.meeting)
     assert member.email not in stored(server)
     assert "[erased] spoke." in await minutes_text(server.organiser, chair.meeting)
 

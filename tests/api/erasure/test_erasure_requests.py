@@ -4,7 +4,7 @@ import psycopg
 import pytest
 
 from ballot.ledger.format.base64url import b64, unb64
-from tests.support.api.mail import settled
+from tests.support.api.mail import mail_counts
 from tests.support.api.stored import private_parts
 from tests.support.town import Town, refusal
 
@@ -53,7 +53,7 @@ async def test_who_was_mailed_by_a_draft_and_taken_off_is_erased_only_when_it_is
     election, admin = await town.draft([]), await town.admin()
     await town.organiser.upload_roll(election, ["mailed@draft.example"])
     await town.organiser.mail(election, "invitation")
-    await settled(town, election, 1)
+    await mail_counts(town, election, 1)
     [voter] = [one["id"] async for one in town.organiser.voters(election)]
     await town.organiser.remove_voter(election, unb64(voter))
     await town.caught_up()

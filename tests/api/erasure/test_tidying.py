@@ -9,10 +9,10 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.node.operator import OperatorError, record
 from ballot.voting import voters_erasure
 from ballot.voting.election.erasing_voters import EraseVoters
-from ballot.voting.leading_rounds import PENDING
 from tests.support.api.accounts import create, script
 from tests.support.api.erasure import ask, stored
 from tests.support.api.erasure import server as server
+from tests.support.resending import final_answer
 from tests.support.town import refusal
 from tests.support.waiting import until
 
@@ -47,14 +47,8 @@ class Vote:
         assert (await self.ask("GET", "/erasure", account=account))["refusal"] == name
         assert await refusal(self.ask("POST", "/erasure", {}, account)) == name
         command = EraseVoters(secrets.token_bytes(16), self.id, account.id)
-
-        async def is_refused_for_good():
-            """While an entry about the election is on its way, the leader only asks to try again."""
-            with pytest.raises(OperatorError, match=f"{name}|{PENDING}") as error:
-                await record(self.server.cluster.nodes[0].settings, command)
-            return name in str(error.value)
-
-        await until(is_refused_for_good)
+        with pytest.raises(OperatorError, match=name):
+            await final_answer(record, self.server.cluster.nodes[0].settings, command)
 
     async def is_listed(self, query="", account=None):
         listed = await ask(account or self.server.organiser_account, "GET", f"/api/elections{query}")

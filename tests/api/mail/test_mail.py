@@ -12,7 +12,7 @@ import pytest
 from ballot.ledger.format.base64url import b64
 from ballot.mail.bounce import read_bounce
 from ballot.node.operator import OperatorError, record_bounce
-from tests.support.api.mail import returned, settled
+from tests.support.api.mail import mail_counts, returned
 from tests.support.mail import text_of
 from tests.support.town import FRUIT, Town, refusal
 from tests.support.waiting import until
@@ -25,7 +25,7 @@ async def test_an_organiser_sees_every_voters_mail_and_nobody_else_does(town: To
     people = [f"paged{n}@example.org" for n in range(5)]
     await town.organiser.upload_roll(election, people)
     await town.organiser.mail(election, "invitation")
-    assert await settled(town, election, len(people)) == {"sent": len(people)}
+    assert await mail_counts(town, election, len(people)) == {"sent": len(people)}
     path, listed = f"/api/elections/{b64(election)}/mail", []
     cursor: str | None = ""
     while cursor is not None:
@@ -41,12 +41,12 @@ async def test_a_voter_is_told_of_a_credential_and_mail_that_comes_back_is_noted
     voters = [await town.voter() for _ in range(2)]
     election = await town.opened(voters)
     await voters[0].ask_credential(election)
-    assert await settled(town, election.id, 1) == {"sent": 1}
+    assert await mail_counts(town, election.id, 1) == {"sent": 1}
     title = (await town.organiser.election(election.id))["title"]
     (note,) = town.letters(title)
     assert note["To"] == voters[0].account.email
     await town.organiser.mail(election.id, "reminder")
-    await settled(town, election.id, 2)
+    await mail_counts(town, election.id, 2)
     (reminder,) = [letter for letter in town.letters(title) if "Reminder" in letter["Subject"]]
     assert reminder["To"] == voters[1].account.email
     await town.caught_up()
@@ -64,7 +64,7 @@ async def test_a_voter_is_told_of_a_credential_and_mail_that_comes_back_is_noted
     roll = (await api.ask("GET", f"{path}/roll")).json()["voters"]
     assert {(one["id"], one["email"]) for one in roll} == {(one["voter"], one["email"]) for one in shown.values()}
     await api.ask("POST", f"{path}/mail/again", {})
-    assert await settled(town, election.id, 2) == {"sent": 2}
+    assert await mail_counts(town, election.id, 2) == {"sent": 2}
     assert len(town.letters(title, to=voters[1].account.email)) == 2
 
 
@@ -73,7 +73,7 @@ async def test_the_command_asks_the_mail_server_to_try_again_while_the_node_is_d
     election = await town.draft([])
     await town.organiser.upload_roll(election, [address])
     await town.organiser.mail(election, "invitation")
-    await settled(town, election, 1)
+    await mail_counts(town, election, 1)
     notification = returned(*town.letters(to=address))
 
     def pipe(changes: dict[str, str]) -> int:
@@ -85,7 +85,7 @@ async def test_the_command_asks_the_mail_server_to_try_again_while_the_node_is_d
     without_database = {"BALLOT_DSN": f"host={tmp_path}"}
     statuses = [await asyncio.to_thread(pipe, changes) for changes in (without_ledger, without_database, {})]
     assert statuses == [75, 75, 0]
-    assert await settled(town, election, 0) == {"bounced": 1}
+    assert await mail_counts(town, election, 0) == {"bounced": 1}
 
 
 async def test_the_preview_of_a_correction_is_the_letter_that_voters_then_get(town: Town) -> None:

@@ -42,6 +42,7 @@ async def reminds_only(town: Town, election: bytes, subject: str, done: str, lat
     await until(lambda: all(town.letters(subject, to=address) for address in (done, late)), 60)
     await remind(town, election)
     await until(lambda: len(town.letters(subject, to=late)) == 2)
+    await town.settled()
     assert len(town.letters(subject, to=done)) == 1
 
 

@@ -64,6 +64,7 @@ async def test_a_meeting_votes_with_those_who_are_present(town: Town) -> None:
         4,
         [first.hex(), second.hex()],
     )
+    await town.settled()
     assert len(town.letters(to=ann.voter.account.email)) == 1, "only the code to sign in"
 
 

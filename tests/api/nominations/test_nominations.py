@@ -34,6 +34,7 @@ async def test_a_proposal_shows_nobody_who_is_a_member_and_is_mailed_once(town):
     await until(
         lambda: town.letters("News of a nomination: AGM", bo.email) and town.letters("proposed: AGM", ada.email)
     )
+    await town.settled()
     assert len(town.letters("proposed: AGM", ada.email)) == 1 and not town.letters(to="stranger@example.org")
 
 

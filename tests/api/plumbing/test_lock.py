@@ -14,7 +14,7 @@ from ballot.redis_clients import REDIS_TIMEOUT_S, make_redis
 from tests.support.services import refuses
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.core]
 
 HOLD_S = 3600.0
 

@@ -14,7 +14,7 @@ from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.ledger.format.frame import frame
 from ballot.lists.members import RollMember
-from tests.support.api.mail import settled
+from tests.support.api.mail import mail_counts
 from tests.support.api.roll import change, roll
 from tests.support.api.stored import private_parts
 from tests.support.lists import ROLLS
@@ -142,7 +142,7 @@ async def test_each_member_with_an_address_is_mailed_by_name_and_nobody_waits_fo
     await town.organiser.upload_roll(election, [RollMember(name="Ada Berg", email=f"{surname}@example.org")])
     await town.organiser.open(election)
     assert sum(one["count"] for one in (await town.organiser.mail(election, "invitation"))["counts"]) == 3
-    assert await settled(town, election, 3) == {"sent": 3}
+    assert await mail_counts(town, election, 3) == {"sent": 3}
     for name in (f"I {surname}", f"J {surname}"):
         [shared] = town.letters(f"({name})", account.email)
         assert text_of(shared).startswith(f"Hello {name},") and "This address has several votes" in text_of(shared)

@@ -19,7 +19,7 @@ from ballot.lists.roll import read_roll
 from ballot.mail.bounce import read_bounce
 from ballot.node.operator import record_bounce
 from ballot.people.roll_replacing import RollReplacement
-from tests.support.api.mail import returned, settled
+from tests.support.api.mail import mail_counts, returned
 from tests.support.api.roll import Roll
 from tests.support.shell import QuickShell
 from tests.support.town import FRUIT, Town, refusal
@@ -105,13 +105,13 @@ async def test_a_corrected_address_and_a_late_member_get_the_invitation(town: To
     roll = await Roll.of(town, mistyped)
     await town.organiser.open(roll.election)
     await town.organiser.mail(roll.election, "invitation")
-    await settled(town, roll.election, 1)
+    await mail_counts(town, roll.election, 1)
     await record_bounce(town.cluster.nodes[0].settings, read_bounce(returned(*town.letters(to=mistyped))))
     await town.caught_up()
     assert await roll.column("status") == ["unreachable"]
     await roll.change((await roll.rows())[0], email=right)
     await roll.ask("POST", "/changes", {"add": [{"email": late}]})
-    assert await settled(town, roll.election, 2) == {"sent": 2}
+    assert await mail_counts(town, roll.election, 2) == {"sent": 2}
     assert {one["email"] for one in (await town.organiser.mailed(roll.election))["mail"]} == {right, late}
     assert [len(town.letters(to=address)) for address in (right, late)] == [1, 1]
 

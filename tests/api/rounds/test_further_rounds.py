@@ -13,7 +13,7 @@ from tests.support import node
 from tests.support.coded import in_days
 from tests.support.drafting import WEIGHTS, Vote, contest, question, refused, winners
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 TIE = {"Ada": 3, "Bo": 3}
 

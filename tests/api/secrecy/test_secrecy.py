@@ -190,4 +190,4 @@ async def test_whoever_gets_a_role_or_a_seat_is_mailed(town: Town) -> None:
     await until(lambda: len(town.letters(to=address)) >= 3)
     [organising], [administering] = (town.letters(words, address) for words in ("organise votes", "an admin"))
     assert "/manage/" in text_of(organising) and "/ops/" in text_of(administering)
-    assert sum("observer" in one["Subject"] for one in town.letters(to=address)) == 1
+    assert len(town.letters(to=address, kind="observer")) == 1

@@ -27,7 +27,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.ledger.store.vault import Vault
 from tests.support.services import refuses
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.core]
 
 PENDING = Pending("login", "voter@example.org", b"t" * 32, b"u" * 16)
 USER = bytes(range(16))

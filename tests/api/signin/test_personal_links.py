@@ -67,11 +67,11 @@ async def test_a_link_is_for_one_member_and_one_election_and_gives_no_role(town:
     assert (await cy.api.ask("GET", f"{path}/keepsake")).json() == {"data": "AAAA"}
     await vote(town, cy, election)
     await town.organiser.mail(election, "reminder")
-    assert await mailed_link(town, election, family, "You can still vote") == links["Dee"]
+    assert await mailed_link(town, election, family, kind="reminder") == links["Dee"]
 
     await town.counted(election)
     await town.organiser.mail(election, "result")
-    assert await mailed_link(town, election, own, "/e/#") == links["Olga"].replace("/vote/", "/e/")
+    assert await mailed_link(town, election, own, kind="result") == links["Olga"].replace("/vote/", "/e/")
     copy = unb64((await town.organiser.copy(election))["id"])
     await town.organiser.mail(copy, "invitation")
     await link_login(town, await mailed_link(town, copy, own))

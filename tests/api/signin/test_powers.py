@@ -16,7 +16,7 @@ from tests.support.api.accounts import NEW, begun, organiser, post
 from tests.support.town import FRUIT, PASSWORD, Town, refusal
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.core]
 
 
 async def has_no_power_over(draft: bytes, api: Api) -> None:

@@ -6,7 +6,7 @@ from ballot.client.api import Public
 from ballot.ledger.format.base64url import b64
 from tests.support.town import Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.core]
 
 
 async def test_a_changed_byte_anywhere_in_a_cast_is_refused(town: Town) -> None:

@@ -21,7 +21,7 @@ from ballot.host.service import unit_text
 from ballot.local.ports import free_port
 from tests.support.hosting import needs_partners, store_backup, wait_until
 
-pytestmark = needs_partners
+pytestmark = [needs_partners, pytest.mark.slow]
 
 CONFIG = HostConfig(name="vote.example.org", smtp="", sender="", admin="", copy_to="away:our backups")
 SERVER = "us"

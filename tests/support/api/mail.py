@@ -17,7 +17,7 @@ async def mailed(town, title, subject, count=1):
     return found()[-1]
 
 
-async def settled(town: Town, election: bytes, sent: int) -> Counter[str]:
+async def mail_counts(town: Town, election: bytes, sent: int) -> Counter[str]:
     """The number of mails by state, once nothing is queued and so many are known to be sent.
 
     Read linearizably: a node whose ledger process was killed still shows what it had.

@@ -1,5 +1,6 @@
 """Casts votes through the API, and reads whom they seat."""
 
+from tests.support.resending import final_answer
 from tests.support.town import Town
 
 QUESTION = {"text": "Who?", "method": "plurality", "options": ["Ada", "Grace"], "max_choices": 1}
@@ -7,7 +8,7 @@ QUESTION = {"text": "Who?", "method": "plurality", "options": ["Ada", "Grace"], 
 
 async def outcome(town: Town, body: bytes, node: int) -> str:
     """What one node says to a raw cast: the refusal's name, or "recorded" or "known"."""
-    told = await town.ask("POST", "/api/votes", body=body, node=node)
+    told = await final_answer(town.ask, "POST", "/api/votes", body=body, node=node)
     return {201: "recorded", 200: "known"}.get(told.status) or str(told.json["refusal"])
 
 

@@ -3,6 +3,7 @@
 Python runs this file at its start if its folder is in PYTHONPATH: see `shortcuts()`. The product
 has no setting for them. Keys keep their size, and no key is handed out twice. The processes that count also stay
 between tests, instead of starting again for each, and the folder of the pages is seldom searched for changes.
+A ledger process also tells a test when its jobs are done.
 """
 
 import os
@@ -53,9 +54,17 @@ def scan_pages_seldom(static):
     static.RESCAN_S = 600.0
 
 
+def probe_jobs(run):
+    from job_probe import with_probe
+
+    if hasattr(run, "_work_while_sound"):  # The first releases lack it.
+        run._work_while_sound = with_probe(run._work_while_sound)
+
+
 PATCHES = {
     "ballot.http.pages.static": scan_pages_seldom,
     "ballot.ledger.format.rsa": use_prepared_primes,
+    "ballot.node.run": probe_jobs,
     "ballot.projections.jobs.counting": keep_counting_processes,
     "bcrypt": use_few_rounds,
     "brotli": use_quick_packing,

@@ -15,6 +15,8 @@ from tests.support.both_audits import report as report
 from tests.support.statements import page_sentences, record_of, sentences
 from tests.world.rounds import Rounds, members, motion
 
+pytestmark = pytest.mark.slow
+
 HALF = {"needs": "50%", "of": "roll"}
 MAJORITY = {"needs": ">1/2"}
 STAFF = {"group": "Staff"}

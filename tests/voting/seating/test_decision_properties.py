@@ -24,6 +24,8 @@ from tests.support.decision_properties import (
 from tests.support.decisions import contest, random_contest
 from tests.support.histories import History, random_history, random_list_history
 
+pytestmark = pytest.mark.slow
+
 RARE_SEEDS = (2700, 4296, 5787, 26840, 37458, 46534, 88587)
 
 
@@ -78,6 +80,5 @@ def test_without_seat_rules_the_winners_of_the_count_are_seated(method):
 
 
 @pytest.mark.parametrize("edition", [1, 2])
-@pytest.mark.slow
 def test_the_browser_counts_and_decides_the_same(edition):
     compare_with_browser(histories(edition))

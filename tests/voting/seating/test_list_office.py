@@ -20,6 +20,8 @@ from tests.support.decisions import contest, holders, ruling
 from tests.support.histories import History, random_list_history, withdrawn
 from tests.support.party_lists import list_question
 
+pytestmark = pytest.mark.slow
+
 
 def closed(lists, votes, *rulings, **rules):
     question = list_question("closed_list", lists, **rules)
