@@ -1,14 +1,15 @@
-"""Which vote of a meeting amends or repeats which.
+"""Follows the links between a meeting's votes: which one amends, repeats or continues which.
 
-The later vote's id ends in a digest of the earlier one's. So the link is recorded in the same entry as the vote, and no
+The later vote's id is derived from the earlier one's. So the link is recorded in the same entry as the vote, and no
 erasure of personal data can take it away.
+
+A vote and its repeats are *attempts* at the same question. A further round is not an attempt, but continues one.
 """
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from typing import Literal
 
-from ..ledger.format.frame import frame_hash
-from .election.annulment import repeat_of
+from ..ledger.format.frame import frame_hash, u64
 
 Link = Literal["amends", "repeats"]
 
@@ -19,39 +20,84 @@ def linked_id(new_id: bytes, link: Link, earlier: bytes) -> bytes:
     return new_id[:-DIGEST_BYTES] + _digest(link, earlier)
 
 
-def links_among(votes: Collection[bytes], link: Link) -> dict[bytes, bytes]:
-    """For each vote that amends a motion, or repeats a cancelled or annulled vote, that earlier one.
+def repeat_of(vote: bytes) -> bytes:
+    """Derives the id of a vote's repeat. So two chairs who annul it at once draft the same vote."""
+    return frame_hash("repeat", vote)[:16]
+
+
+def further_round_of(vote: bytes, number: int) -> bytes:
+    """Derives the id of a round that continues this vote. Its drafts are numbered from 0."""
+    return frame_hash("second-round", vote, u64(number))[:16]
+
+
+class Lineage:
+    """Says how the `votes` of one meeting descend from each other. They are given in the meeting's order.
+
+    `previous_rounds` maps each further round to the vote that it continues. Without it, rounds stand by themselves.
+    `repeats` maps each repeat to the cancelled or annulled vote that it replaces.
 
     >>> motion = bytes(16)
     >>> amendment = linked_id(b"a" * 16, "amends", motion)
-    >>> links_among([motion, amendment], "amends") == {amendment: motion}, links_among([motion, amendment], "repeats")
-    (True, {})
+    >>> second_round = further_round_of(amendment, 0)
+    >>> lineage = Lineage([motion, amendment, second_round, repeat_of(motion)], {second_round: amendment})
+    >>> lineage.motion_of(second_round) == repeat_of(motion)
+    True
     """
-    by_digest = {_digest(link, vote): vote for vote in votes}
-    links = {vote: earlier for vote in votes if (earlier := by_digest.get(vote[-DIGEST_BYTES:]))}
-    if link == "repeats":
-        links |= {repeat: vote for vote in votes if (repeat := repeat_of(vote)) in votes}
-    return links
 
+    def __init__(self, votes: Collection[bytes], previous_rounds: Mapping[bytes, bytes] | None = None) -> None:
+        self._votes = votes
+        self.previous_rounds = previous_rounds or {}
+        self.repeats = _links(votes, "repeats")
+        self.repeats |= {repeat: vote for vote in votes if (repeat := repeat_of(vote)) in votes}
+        self._repeated_by = {self.repeats[vote]: vote for vote in votes if vote in self.repeats}
+        self._predecessors = {**self.previous_rounds, **self.repeats}
+        self._amends = _links(votes, "amends")
 
-def amendments_among(votes: Sequence[bytes]) -> dict[bytes, bytes]:
-    """For each amendment and each repeat of one, the newest repeat of its motion. `votes` are in order."""
-    repeats = links_among(votes, "repeats")
-    repeated_by = {repeats[vote]: vote for vote in votes if vote in repeats}
+    def earlier_attempts(self, vote: bytes) -> list[bytes]:
+        """Lists the votes that this one repeats, the newest first."""
+        return _chain(vote, self.repeats)[1:]
 
-    def attempts(vote: bytes) -> list[bytes]:
-        return [vote, *attempts(repeated_by[vote])] if vote in repeated_by else [vote]
+    def later_attempts(self, vote: bytes) -> list[bytes]:
+        """Lists the votes that repeat this one, the oldest first. Where 0.6.0 repeated one twice, the last counts."""
+        return _chain(vote, self._repeated_by)[1:]
 
-    amendments = links_among(votes, "amends").items()
-    return {attempt: attempts(motion)[-1] for amendment, motion in amendments for attempt in attempts(amendment)}
+    def ancestry(self, vote: bytes) -> list[bytes]:
+        """Lists this vote and all that it repeats or continues, the newest first."""
+        return _chain(vote, self._predecessors)
+
+    def original_motion_of(self, vote: bytes) -> bytes | None:
+        """Returns the vote to which an amendment was moved. Its repeats and further rounds have the same."""
+        return self._amends.get(self.ancestry(vote)[-1])
+
+    def motion_of(self, vote: bytes) -> bytes | None:
+        """Returns the newest attempt at the motion that this vote amends, or None if it is not an amendment."""
+        motion = self.original_motion_of(vote)
+        return _chain(motion, self._repeated_by)[-1] if motion else None
+
+    def motions(self) -> dict[bytes, bytes]:
+        """Returns the `motion_of` each amendment."""
+        return {vote: motion for vote in self._votes if (motion := self.motion_of(vote))}
 
 
 def amendments_before(opened_at: Mapping[bytes, int], motion: bytes) -> list[bytes]:
-    """The amendments that were put before a motion. `opened_at` has all votes of its meeting, with 0 if not opened."""
-    amendments = amendments_among(sorted(opened_at, key=opened_at.__getitem__))
-    return [
-        vote for vote, amended in amendments.items() if amended == motion and 0 < opened_at[vote] < opened_at[motion]
-    ]
+    """Lists the amendments that were put before a motion. `opened_at` has all its meeting's votes, 0 if not opened."""
+    votes = sorted(opened_at, key=opened_at.__getitem__)
+    lineage = Lineage(votes)
+    return [vote for vote in votes if lineage.motion_of(vote) == motion and 0 < opened_at[vote] < opened_at[motion]]
+
+
+def _chain(vote: bytes, links: Mapping[bytes, bytes]) -> list[bytes]:
+    """Lists the vote and all to which the links lead from it. It ends even if forged links form a circle."""
+    chain = [vote]
+    while (successor := links.get(chain[-1])) and successor not in chain:
+        chain.append(successor)
+    return chain
+
+
+def _links(votes: Collection[bytes], link: Link) -> dict[bytes, bytes]:
+    """Maps each vote that has a `linked_id` of this kind to the earlier one."""
+    by_digest = {_digest(link, vote): vote for vote in votes}
+    return {vote: earlier for vote in votes if (earlier := by_digest.get(vote[-DIGEST_BYTES:]))}
 
 
 def _digest(link: Link, vote: bytes) -> bytes:

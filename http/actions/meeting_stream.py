@@ -23,6 +23,7 @@ from ...projections.db.rows import Connection
 from ...projections.elections import corrections, queries
 from ...projections.meetings import meetings
 from ...projections.meetings.agenda import agenda_at
+from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow
 from ...projections.results.results import load_result
 from ...reports.basis import Basis
@@ -37,7 +38,6 @@ from ...voting.further_rounds.standing import RoundSummary
 from ...voting.presence import Presence
 from ...voting.seating.decision import Decision
 from ...voting.seating.unopposed import UnopposedResult
-from ...voting.vote_links import links_among
 from ..plumbing.parse import B64, encode
 from ..plumbing.position import FRESH_S
 from ..plumbing.problems import refusal_of
@@ -191,10 +191,10 @@ async def _states(services: Services, connection: Connection, meeting: MeetingRo
 
 
 async def _with_links(services: Services, connection: Connection, meeting: bytes, vote: VoteEvent) -> VoteEvent:
-    ids = await queries.vote_ids(connection, meeting)
-    if earlier := links_among(ids, "repeats").get(vote.id):
+    lineage = await read_lineage(connection, meeting)
+    if earlier := lineage.repeats.get(vote.id):
         vote = msgspec.structs.replace(vote, repeats=B64(earlier))
-    return msgspec.structs.replace(vote, motion=await motion_title(services, connection, ids, vote.id))
+    return msgspec.structs.replace(vote, motion=await motion_title(services, connection, lineage, vote.id))
 
 
 async def _presence(connection: Connection, meeting: MeetingRow, changed_at: int) -> PresenceEvent:

@@ -19,10 +19,9 @@ from ...voting.contests.lone_candidates import with_yes_no_if_alone
 from ...voting.definitions.calling import VoteBody
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.draft import DraftChange, ElectionDraft
-from ...voting.election.annulment import repeat_of
 from ...voting.life_cycle import DRAFT, OPEN, Status
 from ...voting.seating.decision_types import DEPARTURES
-from ...voting.vote_links import links_among
+from ...voting.vote_links import Lineage, repeat_of
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election, own_election
@@ -133,8 +132,7 @@ async def _latest_repeat(
     The id follows from the vote's, and the leader drafts an id only once. So no vote gets two repeats at a time.
     """
     rows = {row.election: row for row in await services.ask(queries.votes_of, meeting)}
-    repeats = {earlier: repeat for repeat, earlier in links_among(rows, "repeats").items()}
-    while repeat := repeats.get(vote):
+    for repeat in Lineage(rows).later_attempts(vote):
         is_cancelled = rows[repeat].status is Status.CANCELLED
         if keeps_first or not (is_cancelled or await services.ask(corrections.annulment, repeat) is not None):
             return repeat, rows[repeat]

@@ -9,6 +9,7 @@ from ...projections.elections import corrections, queries
 from ...projections.elections.queries import ElectionRow
 from ...projections.meetings import meetings
 from ...projections.meetings.agenda import agenda_at, cancelled_before_end
+from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow
 from ...projections.results.amendments import amendment_mismatches
 from ...projections.results.decisions import decided, unopposed_in_draft
@@ -17,7 +18,6 @@ from ...voting.leading_rounds import Family
 from ...voting.life_cycle import CANCELLED, DRAFT, TALLIED, Status
 from ...voting.open_business import NONE_AT_RISK, BusinessEntry, MeetingVote, OpenBusiness, open_business
 from ...voting.presence import presence
-from ...voting.vote_links import amendments_among
 from ..plumbing.parse import B64
 from ..services import Services
 from ..signin.permissions import meeting_row, own_meeting
@@ -82,7 +82,7 @@ async def _read_votes(
     drafts: Mapping[bytes, ElectionDraft],
 ) -> list[MeetingVote]:
     statuses = await _statuses(connection, meeting, rows)
-    motions = amendments_among([row.election for row in rows])
+    lineage = await read_lineage(connection, meeting.election)
     unapplied, undone = await amendment_mismatches(connection, services.private, meeting.election)
     family = Family()
     votes = []
@@ -90,9 +90,6 @@ async def _read_votes(
         name = row.election
         if statuses[name] is TALLIED and not family.questions(name):
             family = await decided(connection, name)
-        first_round = bytes.fromhex(drafts[name].first_round or "")
-        if first_round in motions:  # A further round of an amendment amends the same motion.
-            motions[name] = motions[first_round]
         vote = MeetingVote(
             id=b64(name),
             status=statuses[name],
@@ -101,7 +98,7 @@ async def _read_votes(
             next_round=family.next_round(name),
             unopposed=await unopposed_in_draft(connection, row, drafts[name]),
             is_declared=bool(row.declared_us or meeting.ended_us),
-            amends=b64(motions.get(name, b"")),
+            amends=b64(lineage.motion_of(name) or b""),
             unapplied_amendments=list(map(b64, unapplied.get(name, ()))),
             undone_amendments=list(map(b64, undone.get(name, ()))),
         )

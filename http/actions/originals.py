@@ -21,7 +21,6 @@ from ...voting.contests.copies import Original
 from ...voting.contests.omitted_rules import with_omitted_rules
 from ...voting.contests.repeated_rounds import EarlierQuestion
 from ...voting.definitions.draft import ElectionDraft, without_contests
-from ...voting.vote_links import links_among
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election
@@ -34,10 +33,10 @@ YesNoIfAlone = Annotated[
 
 async def read_original(services: Services, row: ElectionRow) -> Original:
     sources = await services.ask(read_sources, services.private, row)
-    repeats = links_among(sources.drafts, "repeats")
-    first = row
-    while earlier := first.replaces or repeats.pop(first.election, None):
-        first = await services.ask(known_election, earlier)
+    attempts = sources.lineage.earlier_attempts(row.election)
+    first = await services.ask(known_election, attempts[-1]) if attempts else row
+    while first.replaces:  # Outside a meeting, an election is corrected instead of repeated.
+        first = await services.ask(known_election, first.replaces)
     return Original(
         election=row.election,
         held=await source_draft(services, row),

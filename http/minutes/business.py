@@ -1,8 +1,7 @@
 """The business of a meeting: its items, their numbers, and how its votes relate. Only recorded links count."""
 
-from ...ledger.format.base64url import b64
+from ...ledger.format.base64url import b64, unb64
 from ...reports.numbering import number_items
-from ...voting.vote_links import links_among
 from ..plumbing.parse import B64
 from ..views.agenda import ItemView
 from .record import MeetingRecord, MinutesRecord
@@ -14,12 +13,16 @@ class Business:
     def __init__(self, record: MinutesRecord, meeting: MeetingRecord) -> None:
         self.held = {vote.id: vote for vote in record.votes}
         self.items = self._items_of(meeting)
-        votes = {bytes(vote.id) for vote in meeting.view.votes}
-        self.repeats = {b64(vote): b64(earlier) for vote, earlier in links_among(votes, "repeats").items()}
-        self.replaced_by = {attempt: name for name in self.held for attempt in self._repeated_by(name)}
-        self.amends = self._resolved({b64(vote): b64(motion) for vote, motion in links_among(votes, "amends").items()})
-        rounds = {vote.id: b64(vote.election.first_round) for vote in record.votes if vote.election.first_round}
-        parents = self._resolved(dict(meeting.debated)) | self._resolved(self.repeats | rounds) | self.amends
+        lineage = meeting.lineage
+        self.repeats = {b64(vote): b64(earlier) for vote, earlier in lineage.repeats.items()}
+        self.replaced_by = {
+            b64(attempt): name for name in self.held for attempt in lineage.earlier_attempts(unb64(name))
+        }
+        # A repeat of the motion takes its place in the minutes only once it is held.
+        motions = {name: b64(motion) for name in self.items if (motion := lineage.original_motion_of(unb64(name)))}
+        self.amends = self._resolved(motions)
+        rounds = {name: b64(previous) for name in self.held if (previous := lineage.previous_rounds.get(unb64(name)))}
+        parents = self._resolved(dict(meeting.debated)) | self.amends | self._resolved(self.repeats | rounds)
         parents |= {self.current(vote): self.current(item) for vote, item in record.remarks.belongs_to.items()}
         invited = list(dict.fromkeys(self.current(b64(item.id)) for item in meeting.invited))
         unopposed = (b64(vote.id) for vote in meeting.view.votes if vote.unopposed or vote.vacancies)
@@ -37,12 +40,6 @@ class Business:
     def attempts(self, name: str) -> list[str]:
         """The failed attempts at an item, and then the item itself."""
         return [*(attempt for attempt in self.items if self.replaced_by.get(attempt) == name), name]
-
-    def _repeated_by(self, name: str) -> list[str]:
-        chain = [name]
-        while (earlier := self.repeats.get(chain[-1])) and earlier not in chain:
-            chain.append(earlier)
-        return chain[1:]
 
     def _resolved(self, links: dict[str, str]) -> dict[str, str]:
         pairs = ((self.current(vote), self.current(item)) for vote, item in links.items())

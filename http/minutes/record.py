@@ -12,6 +12,7 @@ from ...projections.accounts.branding import current_branding
 from ...projections.elections import queries
 from ...projections.elections.remarks import newest_remarks
 from ...projections.meetings import agenda, meetings
+from ...projections.meetings.lineage import read_lineage
 from ...projections.results import decisions
 from ...projections.roll import franchises, paper
 from ...projections.roll.erased import has_erasures, roll_erased_us
@@ -25,6 +26,7 @@ from ...voting.open_business import BusinessEntry
 from ...voting.presence import Presence
 from ...voting.remarks import NO_REMARKS, Remarks
 from ...voting.seating.decision import Decision
+from ...voting.vote_links import Lineage
 from ...voting.weight import Weight
 from ..actions.open_business import open_business_of
 from ..actions.proxies import committee_proxy_list
@@ -85,6 +87,7 @@ class MeetingRecord:
 
     view: MeetingView
     attended: int
+    lineage: Lineage
     agenda: Agenda = NO_AGENDA
     invited: Sequence[AgendaItem] = ()
     debated: Mapping[str, str] = field(default_factory=dict)
@@ -199,7 +202,8 @@ async def _meeting(services: Services, req: Request, user: bytes, election: byte
     stored = await services.ask(meeting_row, election)
     written = await services.ask(agenda.agenda_at, services.private, stored.written_at)
     came = await services.ask(total_attendance, stored)
-    meeting = MeetingRecord(view, minutes.attended, written, adjournments=adjournments, total_attendance=came)
+    lineage = await services.ask(read_lineage, election)
+    meeting = MeetingRecord(view, minutes.attended, lineage, written, adjournments=adjournments, total_attendance=came)
     if view.ended_at:
         meeting = replace(meeting, left_open=(await services.ask(open_business_of, services, stored)).entries)
     shown = {vote.id: vote for vote in view.votes}

@@ -9,6 +9,7 @@ from ...ledger.format.base64url import b64
 from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.meetings.agenda import agenda_at, exclusions
+from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow, headcount_for
 from ...projections.results.ballot_sources import read_sources
 from ...projections.roll.electors import own_electors
@@ -16,7 +17,7 @@ from ...voting.agenda import Agenda
 from ...voting.definitions.question import Question
 from ...voting.life_cycle import DRAFT
 from ...voting.presence import Presence, presence
-from ...voting.vote_links import amendments_among, links_among
+from ...voting.vote_links import Lineage
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
 from ..services import Services
@@ -85,18 +86,18 @@ class ExclusionList(msgspec.Struct, frozen=True):
 
 
 def agenda_view(
-    agenda: Agenda, meeting: MeetingRow, votes: Sequence[ElectionView], invited: Sequence[bytes]
+    agenda: Agenda, meeting: MeetingRow, votes: Sequence[ElectionView], invited: Sequence[bytes], lineage: Lineage
 ) -> AgendaView:
     noted = {item.id for item in agenda.items if item.notes}
     noted |= {vote.id for vote in votes if vote.unopposed or vote.vacancies}  # These were settled without opening.
     shown = {bytes(vote.id): vote for vote in votes if vote.eid or vote.status != "cancelled" or vote.id in noted}
-    ids = [bytes(vote.id) for vote in votes]
-    repeats = {vote: B64(earlier) for vote, earlier in links_among(ids, "repeats").items()}
-    amends = {vote: B64(motion) for vote, motion in amendments_among(ids).items()}
+    repeats = {vote: B64(earlier) for vote, earlier in lineage.repeats.items()}
+    amends = {vote: B64(motion) for vote, motion in lineage.motions().items()}
     numbers = {item: number for number, item in enumerate(invited, 1)}
 
     def number_of(item: bytes) -> int | None:
-        return (item in repeats and number_of(bytes(repeats[item]))) or numbers.get(item)
+        attempts = [item, *lineage.earlier_attempts(item)]
+        return next((numbers[attempt] for attempt in reversed(attempts) if attempt in numbers), None)
 
     items = [
         ItemView(
@@ -125,13 +126,13 @@ async def debate_event(services: Services, connection: Connection, meeting: Meet
     elected = await _declared_officers(services, connection, vote) if vote.declared_us else []
     if vote.declared_us and not elected:  # All of them have declined, which does not reopen the debate.
         return DebateEvent()
-    motion = await motion_title(services, connection, await queries.vote_ids(connection, meeting.election), item.id)
+    motion = await motion_title(services, connection, await read_lineage(connection, meeting.election), item.id)
     return DebateEvent(B64(item.id), draft.title, draft.description, draft.questions, elected, motion)
 
 
-async def motion_title(services: Services, connection: Connection, votes: Sequence[bytes], vote: bytes) -> str:
-    """Returns the title of the motion that this one of a meeting's `votes` amends, or an empty text."""
-    motion = amendments_among(votes).get(vote)
+async def motion_title(services: Services, connection: Connection, lineage: Lineage, vote: bytes) -> str:
+    """Returns the title of the motion that this vote amends, or an empty text."""
+    motion = lineage.motion_of(vote)
     row = await queries.election(connection, motion) if motion else None
     return (await services.draft(connection, row)).title if row else ""
 

@@ -14,6 +14,7 @@ from ...projections.elections.contacts import current_contact
 from ...projections.elections.rounds import awaited_vote
 from ...projections.meetings import meetings
 from ...projections.meetings.agenda import agenda_at, invited_ids
+from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow, State
 from ...projections.roll import proxies
 from ...voting.codes import fingerprint_in
@@ -146,6 +147,7 @@ async def meeting_view(services: Services, req: Request, election: bytes, user: 
         counted = await presence_at(connection, meeting)
         agenda = await agenda_at(connection, services.private, meeting.written_at)
         invited = await invited_ids(connection, services.private, meeting, agenda) if takes_part else []
+        lineage = await read_lineage(connection, election)
         voters = await elector_views(connection, services.private, election, user)
         own = await meetings.attendance(connection, election, [bytes(one.id) for one in voters])
     require_audience(user, listed.audience)
@@ -160,7 +162,7 @@ async def meeting_view(services: Services, req: Request, election: bytes, user: 
         quorum_version=quorum_version(meeting.quorum, meeting.quorum_by),
         agenda_version=agenda_version(vote.election.election for vote in votes),
         member_list=replace(listed, voters=voters),
-        agenda=agenda_view(agenda, meeting, shown, invited) if takes_part else None,
+        agenda=agenda_view(agenda, meeting, shown, invited, lineage) if takes_part else None,
     )
 
 

@@ -296,6 +296,12 @@ async def vote_ids(connection: Connection, meeting: bytes) -> list[bytes]:
     return await column(connection, f"select elections.election from elections {_VOTES}", {"meeting": meeting})
 
 
+async def previous_rounds(connection: Connection, meeting: bytes) -> dict[bytes, bytes | None]:
+    """Returns all votes in the order of `votes_of`, and for each opened further round the vote that it continues."""
+    query = f"select election, rounds.first_round from elections left join rounds using (election) {_VOTES}"
+    return dict(await select(connection, query, {"meeting": meeting}))
+
+
 async def votes_seen(connection: Connection, meeting: bytes, user: bytes) -> list[UserElection]:
     return await _seen(connection, _VOTES, {"meeting": meeting, "user": user})
 

@@ -7,7 +7,6 @@ from collections import Counter
 from itertools import count
 from typing import NamedTuple, cast
 
-from ...ledger.format.frame import frame_hash, u64
 from ...voting import tables as t
 from ...voting.contests.sources import on_ballot
 from ...voting.definitions.draft import decode_draft
@@ -15,6 +14,7 @@ from ...voting.franchise import Franchise
 from ...voting.further_rounds.round_changes import ComparedRoll, RollLine
 from ...voting.life_cycle import CANCELLED
 from ...voting.rounds import OpenedRound
+from ...voting.vote_links import further_round_of
 from ...voting.weight import joined
 from ..db.rows import Connection, column, select
 
@@ -96,7 +96,7 @@ async def drafted_rounds(connection: Connection, first: bytes) -> tuple[dict[byt
     """The rounds whose ids follow from this election's, even cancelled ones, and the id for another."""
     found: dict[bytes, t.Election] = {}
     for attempt in count():
-        next_id = frame_hash("second-round", first, u64(attempt))[:16]
+        next_id = further_round_of(first, attempt)
         if (row := await bare_election(connection, next_id)) is None:
             break
         found[next_id] = row

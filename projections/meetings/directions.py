@@ -10,7 +10,7 @@ from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.question import Question
 from ...voting.directions import MotionAnswer, motion_id, wording_hash
 from ...voting.events import HolderInstructed, ProxyDirected, read_private
-from ...voting.vote_links import links_among
+from ...voting.vote_links import Lineage
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..elections.queries import ElectionRow
@@ -44,7 +44,7 @@ class AgendaMotion:
 
 def motions_in(votes: Sequence[ElectionRow], drafts: Mapping[bytes, ElectionDraft]) -> Iterator[AgendaMotion]:
     """Yields the motions of all these votes. `drafts` has every vote of the meeting."""
-    repeats = links_among(drafts.keys(), "repeats")
+    repeats = Lineage(drafts).repeats
     for vote in votes:
         draft = drafts[vote.election]
         for number, question in enumerate(draft.questions):

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from ...voting.agenda import AgendaItem
 from ...voting.definitions.draft import ElectionDraft, decode_draft
-from ...voting.vote_links import amendments_among
+from ...voting.vote_links import Lineage
 from ..db.private import PrivateReader, named_in
 from ..db.rows import Connection, select
 from ..elections import queries
@@ -46,7 +46,7 @@ async def wording_at_beginning(connection: Connection, private: PrivateReader, m
     return Wording(
         items=[item for item in agenda.items if item.id in drafts or not item.is_vote],
         drafts=drafts,
-        motions=amendments_among([row.election for row in rows]),
+        motions=Lineage([row.election for row in rows]).motions(),
     )
 
 

@@ -1,18 +1,18 @@
 """Finds where a motion's wording disagrees with its amendments. No amendment rewrites its motion by itself."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import msgspec
 
 from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.readable import EventFilter
-from ...voting.vote_links import amendments_among, links_among
 from .. import event_index
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..elections import corrections, queries
 from ..elections.queries import ElectionRow
+from ..meetings.lineage import read_lineage
 from .decisions import decided
 
 _DRAFT_KINDS = frozenset(("ElectionDrafted", "ElectionAmended"))
@@ -31,36 +31,36 @@ class AmendmentMismatches(NamedTuple):
 
 async def amendment_mismatches(connection: Connection, private: PrivateReader, meeting: bytes) -> AmendmentMismatches:
     """Compares the wording of each motion with what it was when its amendments were opened."""
+    lineage = await read_lineage(connection, meeting)
     votes = {vote.election: vote for vote in await queries.votes_of(connection, meeting)}
     mismatches = AmendmentMismatches({}, {})
-    motions = amendments_among(list(votes))
+    motions = lineage.motions()
     if not any(votes[amendment].tally for amendment in motions):
         return mismatches
     annulled_at = await corrections.annulled_at(connection, list(votes))
     drafts = await _newest_drafts(connection, private, list(votes.values()))
-    predecessors = {vote: bytes.fromhex(draft.first_round) for vote, draft in drafts.items() if draft.first_round}
-    predecessors |= links_among(votes, "repeats")
-    origins = {vote: _attempts(vote, predecessors)[-1] for vote in votes}
-    carried = [amendment for amendment in motions if await _is_carried(connection, votes[amendment])]
+    origins = {vote: lineage.ancestry(vote)[-1] for vote in votes}
+    first_rounds = [amendment for amendment in motions if not drafts[amendment].first_round]
+    carried = [amendment for amendment in first_rounds if await _is_carried(connection, votes[amendment])]
     standing = {origins[amendment] for amendment in carried if amendment not in annulled_at}
     # A further round is part of its first round's decision, until it is annulled.
-    annulled_rounds = [vote for vote in annulled_at if drafts[vote].first_round and origins[vote] in motions]
+    annulled_rounds = [vote for vote in annulled_at if drafts[vote].first_round and vote in motions]
     carried += [vote for vote in annulled_rounds if _is_carried_by_count(votes[vote])]
     # A motion may have been reworded for an earlier attempt of the same words, which was annulled since.
     opened_at = {
         amendment: min(
             votes[vote].opened_at or 0
-            for vote in _attempts(amendment, predecessors)
+            for vote in lineage.ancestry(amendment)
             if vote in carried and _wording(drafts[vote]) == _wording(drafts[amendment])
         )
         for amendment in carried
     }
     for motion, draft in drafts.items():
-        attempts = _attempts(motion, predecessors)
+        attempts = lineage.ancestry(motion)
         wording = _wording(draft)
         is_reworded = False  # Since any amendment that stands. A later one may have restored the first words.
         for amendment in sorted(carried, key=opened_at.__getitem__, reverse=True):
-            if motions[origins[amendment]] not in attempts:
+            if motions[amendment] not in attempts:
                 continue
             earlier = await _draft_at(connection, private, attempts, opened_at[amendment])
             if not earlier.questions:
@@ -93,14 +93,6 @@ async def _newest_drafts(
     entries = await private.entries(connection, (vote.draft_at or 0 for vote in votes if vote.draft is None))
     sealed = {index: entry.private for index, entry in entries.items()}
     return {vote.election: decode_draft(vote.draft or sealed.get(vote.draft_at or 0) or b"") for vote in votes}
-
-
-def _attempts(vote: bytes, predecessors: Mapping[bytes, bytes]) -> list[bytes]:
-    """Lists the vote and all that it repeats or continues, the newest first."""
-    attempts = [vote]
-    while (earlier := predecessors.get(attempts[-1])) and earlier not in attempts:
-        attempts.append(earlier)
-    return attempts
 
 
 async def _draft_at(

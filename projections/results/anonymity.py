@@ -5,11 +5,11 @@ from typing import Literal
 
 from ...voting.anonymity import NOT_YET, AnonymitySet, Ballots, Candidacy, EarlierVote, anonymity_sets
 from ...voting.definitions.draft import ElectionDraft
-from ...voting.election.annulment import repeat_of
 from ...voting.election.roll_call import drops_weights
 from ...voting.franchise import Franchise
 from ...voting.identity import folded
 from ...voting.life_cycle import BEFORE_CLOSE, TALLIED
+from ...voting.vote_links import Lineage
 from ...voting.weight import joined
 from ..db.private import PrivateReader
 from ..db.rows import Connection, select
@@ -174,11 +174,9 @@ async def _earlier(connection: Connection, row: ElectionRow, draft: ElectionDraf
     if row.is_meeting:
         return None
     votes = {vote.election: vote for vote in await queries.votes_of(connection, row.meeting)}
-    repeated, vote = {repeat_of(name): vote for name, vote in votes.items()}, row
-    while vote.election in repeated:
-        vote = repeated[vote.election]
-        if vote.status is TALLIED:
-            return await _as_earlier(connection, vote, "repeat")
+    for attempt in Lineage(votes).earlier_attempts(row.election):
+        if votes[attempt].status is TALLIED:
+            return await _as_earlier(connection, votes[attempt], "repeat")
     first = votes.get(bytes.fromhex(draft.first_round or ""))
     return await _as_earlier(connection, first, "second_round") if first else None
 

@@ -17,12 +17,13 @@ from ...voting.leading_rounds import Family
 from ...voting.life_cycle import CANCELLED, TALLIED
 from ...voting.presence import is_quorate
 from ...voting.seating.decision_types import Decision, RoundLink
-from ...voting.vote_links import amendments_among, amendments_before
+from ...voting.vote_links import amendments_before
 from ..db.private import PrivateReader
 from ..db.rows import Connection, select
 from ..elections import corrections, history, queries
 from ..elections.queries import ElectionRow
 from ..meetings import meetings
+from ..meetings.lineage import read_lineage
 from ..roll import paper
 from .amendments import amendment_mismatches
 from .decisions import decided, rulings_of, unopposed_in_draft
@@ -96,7 +97,7 @@ async def _mismatches(
     """
     if not row.meeting:
         return False, False
-    motions = amendments_among(await queries.vote_ids(connection, row.meeting)).values()
+    motions = (await read_lineage(connection, row.meeting)).motions().values()
     if {unb64(link.election) for decision in decisions for link in decision.rounds}.isdisjoint(motions):
         return False, False
     unapplied, undone = await amendment_mismatches(connection, private, row.meeting)

@@ -207,7 +207,7 @@ QUESTIONS: dict[str, Callable[[Connection], Awaitable[object]]] = {
 FEW_ROWS = {
     *("applied", "roles", "tag_of", "invited_as", "election", "election_by_eid", "attestations", "entry", "votes_of"),
     *("membership_entries", "newest_members", "checkpoint_note", "newest_witnessed", "witness_lines"),
-    *("voting_nodes", "majority_of_nodes", "has_voting_begun", "sole_holder", "vote_ids"),
+    *("voting_nodes", "majority_of_nodes", "has_voting_begun", "sole_holder", "vote_ids", "previous_rounds"),
     *("of", "bucket", "is_for_everyone", "attesting", "pages", "is_known_to_voters"),
 }
 """Queries on one table, by its key, or on tables that do not grow with the voters."""

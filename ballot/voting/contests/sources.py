@@ -19,7 +19,7 @@ from ..life_cycle import CANCELLED, DRAFT, FROZEN, Status
 from ..nominations import CallText, ContestLink, OpenPosition
 from ..seating.decision_types import Ruling
 from ..seating.unopposed import UnopposedResult, decide_unopposed
-from ..vote_links import links_among
+from ..vote_links import Lineage
 from .ballot import DerivedBallot, derive_ballot, stated_person
 from .entering import stored_contests
 from .from_questions import Revision, with_one_office, with_unopposed
@@ -101,8 +101,8 @@ class BallotSources:
         return self.text.contests or earlier
 
     @cached_property
-    def _repeats(self) -> dict[bytes, bytes]:
-        return links_among(self.drafts, "repeats")
+    def lineage(self) -> Lineage:
+        return Lineage(self.drafts)
 
     def with_drafts(self, drafts: Mapping[bytes, ElectionDraft]) -> "BallotSources":
         changed = {election: self.drafts[election]._replace(draft=draft) for election, draft in drafts.items()}
@@ -149,7 +149,7 @@ class BallotSources:
 
     def follows_0_5(self, election: bytes) -> bool:
         """Whether that version's rules say who is unopposed in this vote. It made no repeat from contests."""
-        return self.has_earlier_rules and election not in self._repeats
+        return self.has_earlier_rules and election not in self.lineage.repeats
 
     def people(self) -> dict[str, str]:
         """In a meeting with one office each, the id of each name whose bearer a nomination or the organiser states."""
@@ -177,7 +177,7 @@ class BallotSources:
             return frozenset()
         spelled, links, order = self._names_in_meeting(), self.links, list(self.drafts)
         votes = self.other_offices(election)
-        repeats = self._repeats
+        repeats = self.lineage.repeats
         others = [own for row, own in self.nominees if own.is_accepted and links[row.position].election in votes]
         names = {spelled.get(nominee.person, nominee.name) for nominee in others}
         for place, (vote, stored) in enumerate(self.drafts.items()):

@@ -9,7 +9,6 @@ from msgspec import UNSET
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
-from ...ledger.format.frame import frame_hash
 from .. import orders
 from .. import tables as t
 from ..life_cycle import AFTER_CLOSE, CANCELLED, UNCOUNTED, Status, When
@@ -34,11 +33,6 @@ from .opening import ElectionOpened
 from .topic import Topic
 
 TOPIC = Topic(findings={"ballots": "AnnulledWrongly"}, refusals={"Annulled": (409, "The vote was annulled")})
-
-
-def repeat_of(vote: bytes) -> bytes:
-    """The id of the vote that repeats an annulled one. So two chairs who annul it at once draft the same vote."""
-    return frame_hash("repeat", vote)[:16]
 
 
 class AnnulVote(Command, frozen=True):

@@ -46,7 +46,7 @@ export function runningOrder(business, onChoose) {
   // A further round stands with its first, as an amendment does with its motion.
   const placed = itemsOf(business.desk).map((item) => ({
     ...item,
-    amends: item.amends ?? business.vote(item.id)?.first_round,
+    amends: business.vote(item.id)?.first_round ?? item.amends,
   }));
   /** @param {Item} item */
   const line = ({ id, number, title }) => {

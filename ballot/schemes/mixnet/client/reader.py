@@ -17,7 +17,6 @@ from ....ledger.format.newer import NEWER
 from ....voting import events as e
 from ....voting import tables as t
 from ....voting.anonymity import AnonymitySet, Ballots, Candidacy, EarlierVote, anonymity_sets
-from ....voting.election.annulment import repeat_of
 from ....voting.election.book import Violation, definition_of, election_of, enforce, objections
 from ....voting.election.roll import franchise_of
 from ....voting.fold import fold
@@ -25,6 +24,7 @@ from ....voting.life_cycle import TALLIED
 from ....voting.readable import named_election
 from ....voting.state import MemoryTables, Scope
 from ....voting.unreadable import Unreadable
+from ....voting.vote_links import Lineage
 from ..voting.casting import MixBallotCast
 from ..voting.record import DecidedStep, MixRecord
 from ..voting.turns import opened_election
@@ -124,11 +124,8 @@ class ElectionReader:
         """The votes of the meeting that this one repeats, the newest first, and then its first round."""
         votes = (await Chair(self._api, unb64(shown["meeting"])).show())["votes"]
         with doubting("the meeting shown does not parse"):
-            repeated = {repeat_of(name): name for name in (unb64(vote["id"]) for vote in votes)}
-        found: list[tuple[bytes, Literal["repeat", "second_round"]]] = []
-        name = self._election
-        while name in repeated:
-            found.append((name := repeated[name], "repeat"))
+            attempts = Lineage([unb64(vote["id"]) for vote in votes]).earlier_attempts(self._election)
+        found: list[tuple[bytes, Literal["repeat", "second_round"]]] = [(attempt, "repeat") for attempt in attempts]
         if shown["first_round"]:
             found.append((unb64(shown["first_round"]), "second_round"))
         return found

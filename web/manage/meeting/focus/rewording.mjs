@@ -54,7 +54,8 @@ export class Rewording {
     const { business } = this.steps;
     const amendments = [...business.results]
       .filter(([id, { decision }]) => business.item(id)?.amends === vote.id && decision?.[0]?.verdict === "carried")
-      .map(([id]) => id);
+      .map(([id]) => id)
+      .filter((id) => business.firstRoundOf(id) === id); // All rounds of an amendment have the same decision.
     return amendments.length ? this.#amendments({ amendments }, t("desk.reword.check"), "info") : nothing;
   }
 
