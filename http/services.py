@@ -26,12 +26,13 @@ from ..projections.db.private import PrivateReader
 from ..projections.db.rows import Connection
 from ..projections.elections import queries
 from ..projections.results.ballot_sources import with_ballot
+from ..voting.candidacies.sources import BallotSources
 from ..voting.commands import Command, encode_command
-from ..voting.contests.sources import BallotSources
 from ..voting.definitions.definition import Definition, decode_definition
-from ..voting.definitions.draft import ElectionDraft, decode_draft
+from ..voting.drafts.documents import decode_draft
+from ..voting.drafts.draft import ElectionDraft
 from ..voting.election.branding import Branding
-from ..voting.leading_rounds import PENDING
+from ..voting.leader.leading_rounds import PENDING
 from ..voting.life_cycle import SCHEDULED
 from .deps import Deps
 from .plumbing.database import Database, SharedQueries

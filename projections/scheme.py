@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from ..ledger.machine import Erased
     from ..ledger.node import Node
     from ..voting.commands import Command
-    from ..voting.definitions.draft import ElectionDraft
+    from ..voting.drafts.draft import ElectionDraft
     from ..voting.events import PrivateErased
     from ..voting.state import View
     from .elections.queries import ElectionRow

@@ -10,7 +10,8 @@ import msgspec
 import pytest
 
 from ballot.voting.definitions.definition import check_questions
-from ballot.voting.definitions.draft import DraftBody, draft_of
+from ballot.voting.drafts.editing import draft_of
+from ballot.voting.drafts.requests import DraftBody
 from tests.support.source_tree import module_name, product_code
 
 ROOT = Path(__file__).parents[1]

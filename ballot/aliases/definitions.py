@@ -4,8 +4,9 @@ from collections.abc import Sequence
 
 from ..schemes.blind.voting.definition import BlindDefinition, ListedTrustee, Registrar, with_keys
 from ..voting.definitions.definition import Roll, check_definition
-from ..voting.definitions.draft import ElectionDraft, common_definition
 from ..voting.definitions.looks import check_looks
+from ..voting.drafts.documents import common_definition
+from ..voting.drafts.draft import ElectionDraft
 
 
 def define(

@@ -2,7 +2,7 @@
 
 import psycopg
 
-from ..voting.definitions.draft import decode_draft
+from ..voting.drafts.documents import decode_draft
 from ..voting.life_cycle import CLOSED, OPEN, PUBLISHED, SCHEDULED
 from .config import HostFolder
 from .health import TIMEOUT_S

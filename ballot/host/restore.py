@@ -32,7 +32,7 @@ from ..projections.mail import mail_views
 from ..projections.roll.copying import mixed_voters, voters_after
 from ..projections.scheme import node_scheme
 from ..voting import commands as c
-from ..voting.definitions.draft import decode_draft, encode_draft
+from ..voting.drafts.documents import decode_draft, encode_draft
 from ..voting.election.mail import CANCELLATION
 from ..voting.life_cycle import SCHEDULED, Status
 from ..voting.scheme import DEFAULT_SCHEME

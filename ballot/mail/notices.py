@@ -10,11 +10,11 @@ from babel.dates import format_date, get_datetime_format, get_timezone_name
 from ..reports.catalogue import LOCALES, catalogue
 from ..reports.record import ResultRecord
 from ..reports.wording import option_names
-from ..voting.agenda import NO_AGENDA, Agenda
-from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.moment import to_time, zone_of
+from ..voting.drafts.draft import ElectionDraft
 from ..voting.election.branding import NO_BRANDING, Branding
 from ..voting.further_rounds.lone_candidate import is_yes_no
+from ..voting.meetings.agenda import NO_AGENDA, Agenda
 from ..voting.scheme import DEFAULT_SCHEME, scheme_named
 from .letter import ANYBODY, Addressee, Kind, Language, Letter, Letterhead, letter, placeholders, word
 from .results import OtherOffice, result_paragraphs

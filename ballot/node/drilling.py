@@ -12,7 +12,7 @@ from ..http.plumbing.problems import Refused
 from ..ledger.client import LedgerClient
 from ..projections.elections import queries
 from ..redis_clients import make_redis
-from ..voting.definitions.draft import decode_draft
+from ..voting.drafts.documents import decode_draft
 from .config import Settings
 
 ANYBODY = bytes(16)

@@ -23,7 +23,7 @@ from ..voting.definitions.moment import from_time, zone_of
 from ..voting.definitions.question import Question
 from ..voting.election.branding import Branding
 from ..voting.harmless import csv_file
-from ..voting.notice import item_wording
+from ..voting.meetings.notice import item_wording
 from ..voting.scheme import is_named_vote
 
 WEB = Path(__file__).parents[1] / "web"

@@ -13,7 +13,7 @@ from ..replay.corrections import written
 from ..voting.codes import fingerprint_in
 from ..voting.definitions.definition import Definition, Question
 from ..voting.definitions.moment import to_time
-from ..voting.presence import all_members
+from ..voting.meetings.presence import all_members
 from .code_keeping import told_apart
 from .last_check import whole_ballot
 from .prompts import confirm, tell

@@ -17,9 +17,9 @@ from ..lists import sheet
 from ..lists.photo import small_photo
 from ..mail.address import BadAddress, normal_address
 from ..voting.definitions.definition import check_trustee_name
-from ..voting.definitions.draft import DraftBody
 from ..voting.definitions.looks import check_apart, check_shown
 from ..voting.definitions.question import DefinitionError, Question
+from ..voting.drafts.requests import DraftBody
 from ..voting.trustee import MOST_TRUSTEES
 
 T = TypeVar("T")

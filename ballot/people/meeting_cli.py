@@ -14,8 +14,8 @@ from ..client.organiser import Organiser
 from ..client.voter import NotReady
 from ..errors import in_one_line
 from ..ledger.format.base64url import unb64
-from ..voting.definitions.calling import VoteBody
 from ..voting.definitions.question import Question
+from ..voting.drafts.calling import VoteBody
 from ..voting.harmless import plain
 from ..voting.life_cycle import FINISHED
 from .agenda import attendance_text, meeting_text, member_named, names_text, presence_text, status_of, vote_named

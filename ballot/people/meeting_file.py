@@ -7,8 +7,8 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from ..voting.definitions.calling import MeetingBody, VoteBody
-from ..voting.definitions.draft import encode_draft
+from ..voting.drafts.calling import MeetingBody, VoteBody
+from ..voting.drafts.documents import encode_draft
 from .election_file import Invited, check_trustees, read_json, reading, with_photos
 
 

@@ -4,8 +4,9 @@ from collections import Counter
 from collections.abc import Iterator
 
 from ..voting.counting.seat_rules import candidates_of
-from ..voting.definitions.draft import ElectionDraft, contests_of, with_contests
 from ..voting.definitions.question import Question
+from ..voting.drafts.draft import ElectionDraft, with_contests
+from ..voting.drafts.questions.as_contests import contests_of
 from .catalogue import Catalogue
 
 

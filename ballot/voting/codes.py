@@ -18,8 +18,8 @@ from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.frame import frame, frame_hash, u32
 from .cryptography.ed25519 import SigningKey
 from .definitions.definition import Definition
-from .definitions.draft import ElectionDraft
 from .definitions.way import Way
+from .drafts.draft import ElectionDraft
 
 SEED_BYTES = 32
 ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"

@@ -27,7 +27,7 @@ from .state import MOST, Place, Put, R, TableRow, View, merge
 
 Decide = Callable[[View, Command, int], Decision]
 Completion = Callable[[Sequence[Happening]], Sequence[Happening]]
-"""Completes a decision's events from the election's other rounds, or raises Denied: see `leading_rounds.py`."""
+"""Completes a decision's events from the election's other rounds, or raises Denied: see `leader/leading_rounds.py`."""
 
 
 def reads(command: Command) -> list[Place]:

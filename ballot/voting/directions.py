@@ -9,8 +9,9 @@ from typing import Annotated, Literal
 import msgspec
 
 from ..ledger.format.frame import frame, frame_hash
-from .definitions.draft import ElectionDraft, contests_of
 from .definitions.question import Question
+from .drafts.draft import ElectionDraft
+from .drafts.questions.as_contests import contests_of
 
 Choice = Literal["yes", "no", "abstain"]
 MOST_ANSWERS = 1000

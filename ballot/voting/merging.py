@@ -8,8 +8,8 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 
 from .counting.conditions import groups_counted_apart, rule_of
 from .counting.heads import is_by_heads
-from .definitions.draft import ElectionDraft
 from .definitions.question import Question
+from .drafts.draft import ElectionDraft
 from .franchise import CROWD, Franchise, exposed, unweighted
 
 Moves = Mapping[Franchise, Franchise]

@@ -1,4 +1,4 @@
-"""The texts of nominations. `election/nominations.py` has the rules, and `contests/` the ballot that follows."""
+"""The texts of nominations. `election/nominations.py` has the rules, and `candidacies/` the ballot that follows."""
 
 from typing import Annotated, NamedTuple
 

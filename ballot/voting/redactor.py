@@ -7,9 +7,9 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from .agenda import Agenda, AgendaItem
 from .definitions import document
-from .definitions.draft import BALLOT_FIELDS
+from .drafts.draft import BALLOT_FIELDS
+from .meetings.agenda import Agenda, AgendaItem
 from .mentions import Mentions
 from .remarks import MAX_LINE, MAX_REMARKS, Remarks, Signatory
 

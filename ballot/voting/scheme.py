@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from ..ledger.format.receipt import Receipt
     from . import tables as t
     from .definitions.definition import CommonDefinition, Definition
-    from .definitions.draft import ElectionDraft
+    from .definitions.epochs import Epochs
     from .state import Change, Place, View
 
 SchemeName = Literal["blind", "mixnet", "open"]
@@ -46,6 +46,15 @@ class SchemeError(Exception):
     """What somebody sent does not fit the scheme. The API refuses it under this `name`."""
 
     name: str
+
+
+class DraftSettings(Protocol):
+    """What a scheme reads of a draft."""
+
+    @property
+    def claims_s(self) -> int: ...
+    @property
+    def epochs(self) -> Epochs | UnsetType: ...
 
 
 class GivingUp(Protocol):
@@ -83,7 +92,7 @@ class Scheme(ABC, Generic[D]):
     # -- the definition
 
     @abstractmethod
-    def example(self, draft: ElectionDraft, common: CommonDefinition) -> D:
+    def example(self, draft: DraftSettings, common: CommonDefinition) -> D:
         """A definition with made-up keys, by which a draft is checked before it has any. Raises DefinitionError."""
 
     @abstractmethod

@@ -12,10 +12,10 @@ from ...projections.meetings.agenda import agenda_at
 from ...projections.meetings.meetings import MeetingRow
 from ...projections.roll.erased import notes_version
 from ...voting import commands as c
-from ...voting.agenda import MAX_AGENDA_BYTES, MAX_ITEMS, Agenda, AgendaItem
 from ...voting.counting.traits import traits_of
 from ...voting.election.agenda import AgendaPart
 from ...voting.life_cycle import DRAFT
+from ...voting.meetings.agenda import MAX_AGENDA_BYTES, MAX_ITEMS, Agenda, AgendaItem
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import meeting_row, own_meeting

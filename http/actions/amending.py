@@ -15,8 +15,9 @@ from ...ledger.client import Answer
 from ...ledger.format.entry import parse, private_digest
 from ...lists.photo import check_photos
 from ...projections.elections import queries
-from ...voting.contests.sources import BallotSources
-from ...voting.definitions.draft import ElectionDraft, encode_draft, without_half_rule
+from ...voting.candidacies.sources import BallotSources
+from ...voting.drafts.documents import encode_draft
+from ...voting.drafts.draft import ElectionDraft, without_half_rule
 from ...voting.election.book import Denied
 from ...voting.election.drafts import AmendElection
 from ..plumbing.problems import Refused

@@ -14,8 +14,8 @@ from ...projections.elections import queries
 from ...projections.elections.attachments import is_on_record, part_entries, stored_parts, unerased_entries
 from ...voting import commands as c
 from ...voting.definitions.attachment import PART_BYTES, Attachment, attachment_of, with_attachment
-from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.looks import trimmed, without_controls
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.life_cycle import Status
 from ..plumbing.problems import Refused
 from ..services import Services

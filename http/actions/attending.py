@@ -10,7 +10,7 @@ from ...projections.roll.electors import Elector
 from ...voting import commands as c
 from ...voting.codes import attendance_message
 from ...voting.cryptography.ed25519 import SIGNATURE_BYTES, is_signed
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ..plumbing.parse import B64
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id

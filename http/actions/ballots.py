@@ -9,14 +9,15 @@ from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.results.ballot_sources import read_sources
 from ...projections.results.decisions import decided
+from ...voting.candidacies.offices import counted_offices, counted_votes, require_no_office_holder, require_sole_offices
+from ...voting.candidacies.sources import BallotSources
 from ...voting.contests.ballot import check_people_at_opening
-from ...voting.contests.checks import require_confirmed
-from ...voting.contests.offices import counted_offices, counted_votes, require_no_office_holder, require_sole_offices
-from ...voting.contests.sources import BallotSources
-from ...voting.definitions.draft import ElectionDraft, decode_draft, encode_ballot, encode_draft, without_half_rule
 from ...voting.definitions.exact_half import HALF_SUFFICES_SINCE
+from ...voting.drafts.documents import decode_draft, encode_ballot, encode_draft
+from ...voting.drafts.draft import ElectionDraft, without_half_rule
 from ...voting.further_rounds.standing import ContestStanding
-from ...voting.leading_rounds import Family
+from ...voting.leader.checks import require_confirmed
+from ...voting.leader.leading_rounds import Family
 from ...voting.life_cycle import DRAFT
 from ..services import Services
 from .amending import as_the_leader_would

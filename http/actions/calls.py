@@ -15,17 +15,24 @@ from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...projections.elections import nominations
 from ...projections.results.ballot_sources import read_sources
 from ...voting import commands as c
-from ...voting.contests.checks import confirmed
+from ...voting.candidacies.positions import (
+    find_contests,
+    with_new_ids,
+    with_new_positions,
+    with_positions,
+    with_removed,
+)
+from ...voting.candidacies.sources import BallotSources, with_position
 from ...voting.contests.model import MAX_DETAIL, MAX_SUPPORTERS, DraftContest, UnopposedRule
-from ...voting.contests.positions import find_contests, with_new_ids, with_new_positions, with_positions, with_removed
-from ...voting.contests.sources import BallotSources, with_position
-from ...voting.definitions.calling import VoteBody
 from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_NAME
-from ...voting.definitions.draft import ElectionDraft, PlannedCall, Time, with_contests, without_contests
 from ...voting.definitions.looks import check_apart
 from ...voting.definitions.one_office import nominee_stands_twice
+from ...voting.drafts.calling import VoteBody
+from ...voting.drafts.draft import ElectionDraft, with_contests, without_contests
+from ...voting.drafts.requests import PlannedCall, Time
 from ...voting.election.nomination_mail import news_of_shortfall
 from ...voting.election.nominations import CallForNominations, FillBallot, lacks_support, require_period
+from ...voting.leader.checks import confirmed
 from ...voting.nomination_tables import NominationCall
 from ...voting.nominations import CallText, ContestLink, OpenPosition, Positions
 from ..plumbing.parse import Input

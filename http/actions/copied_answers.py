@@ -7,10 +7,10 @@ from functools import partial
 from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...projections.elections import queries
 from ...projections.erasure.redacting import drafts_of, replacement, stored_draft
-from ...voting.contests.copied_answers import without_unpublished_answers
-from ...voting.definitions.draft import decode_draft
+from ...voting.drafts.documents import decode_draft
 from ...voting.election.drafts import AmendElection
 from ...voting.life_cycle import DRAFT
+from ...voting.redrafting.copied_answers import without_unpublished_answers
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election

@@ -12,17 +12,11 @@ from ...projections.elections import queries
 from ...projections.elections.trustees import sole_holder
 from ...projections.roll import code_keys
 from ...voting import commands as c
-from ...voting.contests.copies import Original, as_stored, new_draft
-from ...voting.definitions.draft import (
-    DraftBody,
-    DraftChange,
-    ElectionDraft,
-    PlannedCall,
-    amended,
-    body_of,
-    contests_of,
-    with_contests,
-)
+from ...voting.drafts.draft import ElectionDraft, with_contests
+from ...voting.drafts.editing import amended, body_of
+from ...voting.drafts.questions.as_contests import contests_of
+from ...voting.drafts.requests import DraftBody, DraftChange, PlannedCall
+from ...voting.redrafting.copies import Original, as_stored, new_draft
 from ...voting.scheme import DEFAULT_SCHEME, has_trustees
 from ...voting.tables import ids_in
 from ..plumbing.problems import Refused

@@ -14,8 +14,8 @@ from ...voting import commands as c
 from ...voting.candidates import Candidate, UnknownCandidate, find_candidate
 from ...voting.contests.names import same_key
 from ...voting.definitions.document import MAX_INTEGER
-from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.moment import from_time, to_time
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.mail import CANCELLATION, DATES, NOTICE
 from ...voting.election.statements import MAX_STATEMENT, AddStatement
 from ..plumbing.parse import Input

@@ -9,9 +9,9 @@ from ...projections.meetings.directions import motions_in, read_directions
 from ...projections.roll import proxies
 from ...projections.roll.electors import awaiting_holder
 from ...projections.roll.proxies import ProxyRow
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.life_cycle import OPEN
-from ...voting.open_business import DirectedBallots
+from ...voting.meetings.open_business import DirectedBallots
 from ..services import Services
 
 

@@ -16,24 +16,15 @@ from ...projections.mail import mail_views
 from ...projections.results.ballot_sources import read_sources
 from ...projections.roll import code_keys, proxies, rolls
 from ...voting import commands as c
-from ...voting.contests.across_votes import with_renamings_noted
-from ...voting.contests.checks import position_has_nominations
+from ...voting.candidacies.across_votes import with_renamings_noted
 from ...voting.contests.model import NO_NOMINATIONS, Nominations
-from ...voting.contests.moved_motions import with_motion_ids, with_recorded_ids
 from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_QUESTIONS
-from ...voting.definitions.draft import (
-    BALLOT_FIELDS,
-    DraftBody,
-    DraftChange,
-    ElectionDraft,
-    PlannedCall,
-    amended,
-    amended_meeting,
-    amended_vote,
-    changes_contests,
-    draft_of,
-)
+from ...voting.drafts.draft import BALLOT_FIELDS, ElectionDraft
+from ...voting.drafts.editing import amended, amended_meeting, amended_vote, draft_of
+from ...voting.drafts.questions.moved_motions import with_motion_ids, with_recorded_ids
+from ...voting.drafts.requests import DraftBody, DraftChange, PlannedCall, changes_contests
 from ...voting.election.mail import CANCELLATION
+from ...voting.leader.checks import position_has_nominations
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.api_keys import current_key

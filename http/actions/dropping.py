@@ -7,7 +7,8 @@ from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...projections.elections.queries import ElectionRow
 from ...projections.results.ballot_sources import read_sources
 from ...voting import commands as c
-from ...voting.definitions.draft import encode_draft, without_half_rule
+from ...voting.drafts.documents import encode_draft
+from ...voting.drafts.draft import without_half_rule
 from ...voting.life_cycle import CANCELLED
 from ..plumbing.problems import Refused
 from ..services import Services

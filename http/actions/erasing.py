@@ -17,8 +17,8 @@ from ...projections.erasure.personal import erasure_of, requests_to_renew
 from ...projections.erasure.retention import kept_until_us
 from ...voting import commands as c
 from ...voting.election.erasing_voters import EraseVoters
+from ...voting.leader.voters_erasure import DAY_US
 from ...voting.scheme import SCHEME_NAMES
-from ...voting.voters_erasure import DAY_US
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.accounts import Accounts

@@ -28,7 +28,9 @@ from ...projections.mail.mail_budget import expected_invitations
 from ...projections.meetings.agenda import announced
 from ...projections.results.results import with_result
 from ...voting.candidates import UnknownCandidate, find_candidate
-from ...voting.definitions.draft import DraftBody, DraftChange, ElectionDraft, Time, draft_of
+from ...voting.drafts.draft import ElectionDraft
+from ...voting.drafts.editing import draft_of
+from ...voting.drafts.requests import DraftBody, DraftChange, Time
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.life_cycle import DRAFT, OPEN
 from ..plumbing.limits import Limit

@@ -21,7 +21,7 @@ from ...voting.definitions.document import MAX_INTEGER
 from ...voting.definitions.moment import from_time
 from ...voting.election.closing import ElectionCancelled
 from ...voting.election.mail import DATES, DECISION, REPEATED, RESULT
-from ...voting.rounds import OpenedRound
+from ...voting.leader.rounds import OpenedRound
 from ..plumbing.limits import Limit
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id

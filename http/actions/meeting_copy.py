@@ -17,12 +17,13 @@ from ...projections.meetings.wording import Wording, wording_at_beginning
 from ...projections.results.ballot_sources import read_sources
 from ...projections.roll.erased import roll_erased_us
 from ...voting import commands as c
-from ...voting.agenda import Agenda
-from ...voting.contests.copies import Original
-from ...voting.contests.next_meeting import copied_ids, copied_settings, copied_vote, with_new_members, with_wording
 from ...voting.counting.withdrawal import Withdrawn
-from ...voting.definitions.draft import ERASED, ElectionDraft, PlannedCall
 from ...voting.definitions.question import DefinitionError
+from ...voting.drafts.draft import ERASED, ElectionDraft
+from ...voting.drafts.requests import PlannedCall
+from ...voting.meetings.agenda import Agenda
+from ...voting.redrafting.copies import Original
+from ...voting.redrafting.next_meeting import copied_ids, copied_settings, copied_vote, with_new_members, with_wording
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import meeting_row, own_meeting

@@ -31,11 +31,11 @@ from ...reports.record import BallotNotice, PollFacts, RulingView
 from ...voting.counting.at_opening import OtherVerdict
 from ...voting.counting.outcome import QuestionOutcome
 from ...voting.counting.result_types import BallotTotals
-from ...voting.definitions.calling import QuorumBy
-from ...voting.definitions.draft import Audience, ElectionDraft
 from ...voting.definitions.moment import to_time
+from ...voting.drafts.calling import QuorumBy
+from ...voting.drafts.draft import Audience, ElectionDraft
 from ...voting.further_rounds.standing import RoundSummary
-from ...voting.presence import Presence
+from ...voting.meetings.presence import Presence
 from ...voting.seating.decision import Decision
 from ...voting.seating.unopposed import UnopposedResult
 from ..plumbing.parse import B64, encode

@@ -14,7 +14,8 @@ from ...projections.db.rows import Connection
 from ...projections.elections import queries, trustees
 from ...voting import commands as c
 from ...voting.counting.traits import traits_of
-from ...voting.definitions.draft import BALLOT_FIELDS, ElectionDraft, encode_draft, without_half_rule
+from ...voting.drafts.documents import encode_draft
+from ...voting.drafts.draft import BALLOT_FIELDS, ElectionDraft, without_half_rule
 from ...voting.election.committee import Seat
 from ...voting.events import PrivateAddress
 from ...voting.life_cycle import DRAFT, FINISHED, FROZEN

@@ -7,10 +7,10 @@ from falcon.asgi import Request
 from ...ledger.format.frame import frame_hash
 from ...projections.elections import queries
 from ...voting import commands as c
-from ...voting.definitions.calling import MeetingBody, QuorumBody
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.calling import MeetingBody, QuorumBody
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.life_cycle import DRAFT
-from ...voting.presence import written_quorum
+from ...voting.meetings.presence import written_quorum
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election, own_meeting

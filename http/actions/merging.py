@@ -3,7 +3,7 @@
 from ...projections.elections import queries
 from ...projections.roll import franchises
 from ...voting import commands as c
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.left_out import LeaveOut
 from ...voting.election.merging import MAX_MERGED
 from ...voting.election.preparing import check_voters

@@ -13,13 +13,14 @@ from ...projections.results.repeats import has_own_departures
 from ...projections.results.results import load_result
 from ...projections.roll import replacements
 from ...voting import commands as c
-from ...voting.contests.across_votes import with_renamings_noted
-from ...voting.contests.copies import Original, new_draft
-from ...voting.contests.lone_candidates import with_yes_no_if_alone
-from ...voting.definitions.calling import VoteBody
+from ...voting.candidacies.across_votes import with_renamings_noted
 from ...voting.definitions.definition import decode_definition
-from ...voting.definitions.draft import DraftChange, ElectionDraft
+from ...voting.drafts.calling import VoteBody
+from ...voting.drafts.draft import ElectionDraft
+from ...voting.drafts.requests import DraftChange
 from ...voting.life_cycle import DRAFT, OPEN, Status
+from ...voting.redrafting.copies import Original, new_draft
+from ...voting.redrafting.lone_candidates import with_yes_no_if_alone
 from ...voting.seating.decision_types import DEPARTURES
 from ...voting.vote_links import Lineage, repeat_of
 from ..plumbing.problems import Refused

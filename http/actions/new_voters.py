@@ -12,7 +12,7 @@ from ...projections.elections import queries
 from ...projections.roll import code_keys, franchises
 from ...voting import commands as c
 from ...voting.definitions.definition import Definition, decode_definition
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.addresses import Tags
 from ...voting.franchise import MAX_WEIGHT_CLASSES, Franchise, why_not_addable
 from ...voting.identity import folded

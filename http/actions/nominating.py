@@ -16,13 +16,13 @@ from ...mail.address import address_within
 from ...projections.elections import nominations
 from ...projections.results.ballot_sources import read_sources
 from ...voting import nomination_tables as n
+from ...voting.candidacies.positions import announced
 from ...voting.contests.entering import stored_contests, without_nominees
 from ...voting.contests.model import MAX_DETAIL, TICKED
-from ...voting.contests.positions import announced
 from ...voting.definitions.definition import MAX_NAME, check_questions
-from ...voting.definitions.draft import with_contests
 from ...voting.definitions.looks import check_apart
 from ...voting.definitions.question import About, DefinitionError, Question
+from ...voting.drafts.draft import with_contests
 from ...voting.election.nominations import ChangeNomination, EraseDrafts, Step
 from ...voting.life_cycle import DRAFT
 from ...voting.nominations import MAX_STATEMENT, OpenPosition, Profile

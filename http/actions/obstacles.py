@@ -12,9 +12,9 @@ from ...projections.elections.trustees import TrusteeRow
 from ...projections.meetings import meetings
 from ...projections.results.ballot_sources import read_sources
 from ...projections.results.decisions import decided
-from ...voting.contests.sources import BallotSources
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.candidacies.sources import BallotSources
 from ...voting.definitions.question import DefinitionError
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.roll_call import drops_weights
 from ...voting.franchise import unweighted
 from ...voting.life_cycle import DRAFT

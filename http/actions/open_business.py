@@ -1,4 +1,4 @@
-"""Reads what a meeting's open business follows from. `voting/open_business.py` derives the list."""
+"""Reads what a meeting's open business follows from. `voting/meetings/open_business.py` derives the list."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -13,11 +13,11 @@ from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow
 from ...projections.results.amendments import amendment_mismatches
 from ...projections.results.decisions import decided, unopposed_in_draft
-from ...voting.definitions.draft import ElectionDraft
-from ...voting.leading_rounds import Family
+from ...voting.drafts.draft import ElectionDraft
+from ...voting.leader.leading_rounds import Family
 from ...voting.life_cycle import CANCELLED, DRAFT, TALLIED, Status
-from ...voting.open_business import NONE_AT_RISK, BusinessEntry, MeetingVote, OpenBusiness, open_business
-from ...voting.presence import presence
+from ...voting.meetings.open_business import NONE_AT_RISK, BusinessEntry, MeetingVote, OpenBusiness, open_business
+from ...voting.meetings.presence import presence
 from ..plumbing.parse import B64
 from ..services import Services
 from ..signin.permissions import meeting_row, own_meeting

@@ -23,7 +23,8 @@ from ...projections.meetings import meetings
 from ...projections.roll import franchises, proxies, rolls
 from ...voting import commands as c
 from ...voting.definitions.definition import Roll, check_questions, encode_definition
-from ...voting.definitions.draft import ElectionDraft, decode_draft
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.addresses import NOBODY
 from ...voting.election.opening import require_all_enrolled, require_time_to_vote, require_unopened
 from ...voting.election.preparing import CHECKED_PART, PART, Leaves, check_voters, common_part

@@ -17,10 +17,10 @@ from ...projections.elections.statements import late_statements, with_statements
 from ...projections.results import decisions
 from ...projections.results.ballot_sources import read_sealed_caps, read_sources
 from ...projections.results.repeats import bases_of_repeat
-from ...voting.contests.copies import Original
-from ...voting.contests.omitted_rules import with_omitted_rules
-from ...voting.contests.repeated_rounds import EarlierQuestion
-from ...voting.definitions.draft import ElectionDraft, without_contests
+from ...voting.drafts.draft import ElectionDraft, without_contests
+from ...voting.redrafting.copies import Original
+from ...voting.redrafting.omitted_rules import with_omitted_rules
+from ...voting.redrafting.repeated_rounds import EarlierQuestion
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election

@@ -14,7 +14,7 @@ from ...projections.roll import proxies, roll_views
 from ...projections.roll.electors import own_electors
 from ...voting import commands as c
 from ...voting.cryptography.ed25519 import SIGNATURE_BYTES
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.life_cycle import PROXIES_OPEN
 from ..plumbing.parse import B64, Input, Text, b64_pattern, matching
 from ..plumbing.problems import Refused

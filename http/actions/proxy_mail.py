@@ -10,7 +10,7 @@ from ...mail.letter import Addressee, Kind
 from ...mail.notices import letterhead
 from ...projections.elections.contacts import current_contact
 from ...projections.elections.queries import ElectionRow
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ..services import Services
 from ..views.members import member_views
 

@@ -17,16 +17,18 @@ from ...projections.mail import mail_views
 from ...projections.results import decisions
 from ...projections.roll import franchises, rolls
 from ...voting import commands as c
-from ...voting.contests.clear_winners import check_clear_winners
-from ...voting.contests.copies import Original, as_stored, new_draft
-from ...voting.contests.lone_candidates import with_yes_no_if_alone
 from ...voting.contests.model import DraftContest
-from ...voting.definitions.draft import DraftChange, ElectionDraft, changes_contests, contests_of
+from ...voting.drafts.clear_winners import check_clear_winners
+from ...voting.drafts.draft import ElectionDraft
+from ...voting.drafts.questions.as_contests import contests_of
+from ...voting.drafts.requests import DraftChange, changes_contests
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.mail import CANCELLATION, INVITATION, ScheduleResultMail
 from ...voting.election.preparing import check_voters
 from ...voting.election.reissuing import ReissueElection, ReviewedCandidate
 from ...voting.life_cycle import CANCELLED, RUNNING
+from ...voting.redrafting.copies import Original, as_stored, new_draft
+from ...voting.redrafting.lone_candidates import with_yes_no_if_alone
 from ...voting.seating.workable import check_workable
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id

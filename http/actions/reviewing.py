@@ -7,11 +7,12 @@ from msgspec import UNSET, UnsetType
 
 from ...ledger.format.base64url import b64
 from ...projections.results.ballot_sources import read_sources
-from ...voting.contests.copies import new_draft
 from ...voting.contests.model import NO_NOMINATIONS, Contests
-from ...voting.contests.review import Review, review_of
-from ...voting.definitions.draft import DraftBody, DraftChange, amended, draft_of
 from ...voting.definitions.language import Language
+from ...voting.drafts.editing import amended, draft_of
+from ...voting.drafts.requests import DraftBody, DraftChange
+from ...voting.drafts.review import Review, review_of
+from ...voting.redrafting.copies import new_draft
 from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
 from ..services import Services

@@ -18,8 +18,9 @@ from ...projections.meetings import meetings
 from ...projections.roll import proxies, roll_views
 from ...projections.roll.copying import START, voters_after
 from ...voting import commands as c
-from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.definitions.meeting import InMeeting
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.preparing import Leaves
 from ...voting.election.roll_call import MOST_MEMBERS, drops_weights
 from ...voting.election.vote_opening import MAX_CALLED

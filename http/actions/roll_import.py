@@ -20,7 +20,7 @@ from ...lists.workbook import MARK
 from ...projections.elections import queries
 from ...projections.roll import franchises
 from ...voting.counting.conditions import groups_named
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.roll import MOST_MEMBERS, MOST_VOTERS
 from ...voting.orders import MOST_ORDERED
 from ..plumbing.parse import JSON, charset, encode, media_type, read_body

@@ -7,9 +7,9 @@ from msgspec.structs import replace
 
 from ...projections.db.rows import Connection
 from ...projections.results.decisions import rehearsed
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.book import definition_of
-from ...voting.leading_rounds import DraftLinks, Family, PlannedRound, require_round_can_open
+from ...voting.leader.leading_rounds import DraftLinks, Family, PlannedRound, require_round_can_open
 from ..signin.permissions import known_election
 from .amending import as_the_leader_would
 

@@ -14,32 +14,26 @@ from ...projections.elections.rounds import later_rounds
 from ...projections.results import decisions
 from ...projections.results.ballot_sources import read_sealed_caps
 from ...voting.contests.entering import stored_contests
-from ...voting.contests.lone_candidates import with_yes_no_if_alone
 from ...voting.contests.model import NO_NOMINATIONS
-from ...voting.contests.round_limits import Affiliation, SealedCaps, with_inherited_caps
 from ...voting.counting.seat_rules import Field, FurtherRound
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.definition import MAX_OPTIONS
-from ...voting.definitions.draft import (
-    DraftChange,
-    ElectionDraft,
-    amended,
-    amended_vote,
-    changes_contests,
-    contests_of,
-    with_contests,
-    without_contests,
-)
 from ...voting.definitions.entering import as_defined
 from ...voting.definitions.one_office import among
 from ...voting.definitions.question import Question
+from ...voting.drafts.draft import ElectionDraft, with_contests, without_contests
+from ...voting.drafts.editing import amended, amended_vote
+from ...voting.drafts.questions.as_contests import contests_of
+from ...voting.drafts.requests import DraftChange, changes_contests
 from ...voting.further_rounds.next_round import seats_at_stake
 from ...voting.further_rounds.rounds import Chain
 from ...voting.further_rounds.second_round import next_question, round_title, with_field, with_late_statements
 from ...voting.further_rounds.standing import ContestStanding
-from ...voting.leading_rounds import Family
+from ...voting.leader.leading_rounds import Family
+from ...voting.leader.rounds import ContinuedContest, require_due, require_electable
 from ...voting.life_cycle import DRAFT, TALLIED
-from ...voting.rounds import ContinuedContest, require_due, require_electable
+from ...voting.redrafting.lone_candidates import with_yes_no_if_alone
+from ...voting.redrafting.round_limits import Affiliation, SealedCaps, with_inherited_caps
 from ...voting.seating.contest import Contest
 from ...voting.seating.editions import CURRENT
 from ..plumbing.problems import Refused

@@ -14,12 +14,12 @@ from ...projections.elections.rounds import family_of
 from ...projections.results import decisions
 from ...projections.results.ballot_sources import read_sources
 from ...voting import commands as c
-from ...voting.contests.offices import require_free_to_return
+from ...voting.candidacies.offices import require_free_to_return
 from ...voting.definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, decode_definition
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.rulings import MAX_RULINGS, DecisionVersion
 from ...voting.further_rounds.advice import SkippedOfficer
-from ...voting.leading_rounds import Family, require_fitting, require_reversible
+from ...voting.leader.leading_rounds import Family, require_fitting, require_reversible
 from ...voting.rulings import nominees_of, ruling_of, yes_no_nominees
 from ...voting.seating.decision import Decision, Ruling, RulingKind
 from ..plumbing.parse import Input

@@ -12,7 +12,7 @@ from ...projections.elections.queries import ElectionRow
 from ...projections.elections.trustees import TrusteeRow
 from ...reports.document import MemberCell
 from ...voting.definitions.definition import CommonDefinition, Definition
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.franchise import Franchise
 from ...voting.scheme import DEFAULT_SCHEME, scheme_part
 from ..services import Services

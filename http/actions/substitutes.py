@@ -6,8 +6,8 @@ from msgspec.structs import replace
 from ...lists.members import RollMember
 from ...projections.meetings import meetings
 from ...projections.roll import rolls
-from ...voting.agenda import Agenda, Substitution
 from ...voting.definitions.moment import from_time
+from ...voting.meetings.agenda import Agenda, Substitution
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import meeting_row, own_meeting

@@ -15,8 +15,8 @@ from ...projections.elections import trustees as rows
 from ...projections.elections.trustee_links import trustee_links
 from ...voting import commands as c
 from ...voting.definitions.definition import check_trustee_name
-from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.looks import check_apart, check_shown
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.events import PrivateAddress, read_private
 from ..plumbing.limits import Limit
 from ..plumbing.parse import B64, Input

@@ -9,10 +9,10 @@ from msgspec.structs import replace
 from ...projections.elections.queries import ElectionRow
 from ...projections.results.ballot_sources import read_sources
 from ...voting import commands as c
-from ...voting.contests.checks import require_fitting_without_vote
-from ...voting.contests.sources import BallotSources
-from ...voting.definitions.draft import encode_ballot
+from ...voting.candidacies.sources import BallotSources
+from ...voting.drafts.documents import encode_ballot
 from ...voting.election.concluding import ConcludeElection
+from ...voting.leader.checks import require_fitting_without_vote
 from ...voting.seating.decision import Decision, Ruling
 from ..plumbing.problems import Refused
 from ..services import Services

@@ -21,10 +21,10 @@ from ...reports.document import (
     paragraph,
 )
 from ...reports.numbering import NumberedItem
-from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.definitions.question import Question
-from ...voting.open_business import BusinessEntry
+from ...voting.drafts.draft import ElectionDraft
+from ...voting.meetings.open_business import BusinessEntry
 from ..views.agenda import AgendaView
 from .business import Business
 from .people import attendance_table, substitute_table

@@ -19,11 +19,11 @@ from ...projections.roll.erased import has_erasures, roll_erased_us
 from ...projections.roll.replacements import newest_ids
 from ...reports.decisions import departed
 from ...reports.document import MemberCell
-from ...voting.agenda import NO_AGENDA, Agenda, AgendaItem
 from ...voting.counting.heads import is_by_heads
-from ...voting.definitions.draft import ElectionDraft
-from ...voting.open_business import BusinessEntry
-from ...voting.presence import Presence
+from ...voting.drafts.draft import ElectionDraft
+from ...voting.meetings.agenda import NO_AGENDA, Agenda, AgendaItem
+from ...voting.meetings.open_business import BusinessEntry
+from ...voting.meetings.presence import Presence
 from ...voting.remarks import NO_REMARKS, Remarks
 from ...voting.seating.decision import Decision
 from ...voting.vote_links import Lineage

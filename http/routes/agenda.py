@@ -10,11 +10,11 @@ from msgspec.structs import asdict
 
 from ...ledger.format.base64url import unb64
 from ...voting import commands as c
-from ...voting.definitions.calling import Detail, VoteBody
 from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_FULL_TEXT, MAX_TITLE
+from ...voting.drafts.calling import Detail, VoteBody
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.rulings import MAX_RULINGS
-from ...voting.presence import Presence
+from ...voting.meetings.presence import Presence
 from ..actions.agenda import (
     drop_item,
     note_printed_agenda,

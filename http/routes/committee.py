@@ -6,9 +6,9 @@ from falcon.asgi import Request, Response
 
 from ...mail.address import normal_address
 from ...voting import commands as c
-from ...voting.definitions.calling import Detail
-from ...voting.definitions.draft import Time
 from ...voting.definitions.moment import from_time
+from ...voting.drafts.calling import Detail
+from ...voting.drafts.requests import Time
 from ...voting.election.committee import Seat
 from ..actions.committee import appoint, appoint_teller, dismiss, dismiss_teller, hand_over
 from ..actions.succession import pass_everything_on

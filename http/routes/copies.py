@@ -3,7 +3,7 @@
 from falcon.asgi import Request, Response
 from msgspec import UNSET
 
-from ...voting.definitions.draft import DraftBody
+from ...voting.drafts.requests import DraftBody
 from ..actions.copying import CopyBody, copy_election, election_file
 from ..actions.reissuing import CorrectionDraft, ReissueBody, correction_draft, reissue_election
 from ..actions.rounds import SecondRoundBody, draft_second_round

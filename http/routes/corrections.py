@@ -7,7 +7,7 @@ from falcon.asgi import Request, Response
 from msgspec import UNSET
 
 from ...voting import commands as c
-from ...voting.definitions.draft import Time
+from ...voting.drafts.requests import Time
 from ...voting.election.corrections import MOST_LETTERS
 from ..actions.corrections import (
     CorrectionRequest,

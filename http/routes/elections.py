@@ -6,8 +6,8 @@ import msgspec
 from falcon.asgi import Request
 from msgspec import UNSET, UnsetType
 
-from ...voting.contests.review import Review
-from ...voting.definitions.draft import DraftBody
+from ...voting.drafts.requests import DraftBody
+from ...voting.drafts.review import Review
 from ..actions.drafts import AmendBody, amend_draft, create_draft, delete_draft
 from ..actions.reviewing import ReviewBody, UnsavedBallot, review_draft, review_unsaved
 from ..plumbing.describe import ELECTION, route

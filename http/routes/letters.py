@@ -3,7 +3,7 @@
 import msgspec
 from falcon.asgi import Response
 
-from ...voting.definitions.draft import DraftBody
+from ...voting.drafts.requests import DraftBody
 from ..actions.mail_preview import (
     MailForecast,
     MailHealth,

@@ -7,9 +7,9 @@ from falcon.asgi import Request
 from msgspec import UNSET, UnsetType
 from msgspec.structs import asdict
 
-from ...voting.agenda import MAX_ITEMS
-from ...voting.definitions.calling import MeetingBody, QuorumBody, VoteBody
+from ...voting.drafts.calling import MeetingBody, QuorumBody, VoteBody
 from ...voting.election.meetings import MOST_VOTES
+from ...voting.meetings.agenda import MAX_ITEMS
 from ...voting.vote_links import linked_id
 from ..actions.agenda import put_next, require_amendable
 from ..actions.amending import Version

@@ -7,8 +7,8 @@ from falcon.asgi import Request
 
 from ...ledger.clock import system_time_us
 from ...projections.elections.corrections import planned_reminders
-from ...voting.definitions.draft import Time
 from ...voting.definitions.moment import to_time
+from ...voting.drafts.requests import Time
 from ..actions.mailing import plan_reminders
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.parse import Input

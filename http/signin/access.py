@@ -15,7 +15,7 @@ from ...projections.elections import queries, trustee_links
 from ...projections.elections.committee import COMMITTEE
 from ...projections.roll import code_keys, personal_links
 from ...voting.commands import Command
-from ...voting.key_scope import RollCommand
+from ...voting.leader.key_scope import RollCommand
 from ..plumbing.describe import MEETING, NOMINATIONS, Operation
 from ..plumbing.problems import Refused
 from .api_keys import PREFIX, current_key, read_key, require_allowed

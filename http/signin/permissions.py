@@ -11,8 +11,8 @@ from ...projections.elections import queries
 from ...projections.elections.committee import COMMITTEE
 from ...projections.meetings import meetings
 from ...projections.meetings.meetings import MeetingRow
-from ...voting.definitions.draft import Audience
 from ...voting.definitions.way import Way
+from ...voting.drafts.draft import Audience
 from ..plumbing.problems import Refused
 
 current_roles: ContextVar[Sequence[str]] = ContextVar("current_roles", default=())

@@ -17,7 +17,7 @@ from ...projections.elections import queries
 from ...projections.roll import code_keys
 from ...voting.codes import login_of_key, sign_in_message
 from ...voting.cryptography.ed25519 import is_signed
-from ...voting.definitions.draft import decode_draft
+from ...voting.drafts.documents import decode_draft
 from ..plumbing.describe import route
 from ..plumbing.parse import B64, Input, Nothing
 from ..plumbing.problems import Refused

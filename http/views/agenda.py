@@ -13,10 +13,10 @@ from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow, headcount_for
 from ...projections.results.ballot_sources import read_sources
 from ...projections.roll.electors import own_electors
-from ...voting.agenda import Agenda
 from ...voting.definitions.question import Question
 from ...voting.life_cycle import DRAFT
-from ...voting.presence import Presence, presence
+from ...voting.meetings.agenda import Agenda
+from ...voting.meetings.presence import Presence, presence
 from ...voting.vote_links import Lineage
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused

@@ -6,7 +6,7 @@ from ...projections.db.rows import Connection
 from ...projections.elections.rounds import family_of
 from ...projections.results.repeats import departures_to_keep
 from ...voting import tables as t
-from ...voting.leading_rounds import Family
+from ...voting.leader.leading_rounds import Family
 from ...voting.rulings import ruling_of
 from ...voting.seating.decision_types import RulingKind
 from ..plumbing.parse import B64

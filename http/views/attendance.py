@@ -8,9 +8,9 @@ import msgspec
 
 from ...ledger.turns import in_turns
 from ...projections.meetings import agenda, attendance, meetings
-from ...voting.attendance import Period, periods
 from ...voting.definitions.moment import to_time
 from ...voting.election.addresses import NOBODY
+from ...voting.meetings.attendance import Period, periods
 from ..plumbing.parse import B64
 from ..services import Services
 from ..signin.permissions import own_meeting

@@ -6,8 +6,8 @@ import msgspec
 
 from ...projections.accounts import api_keys
 from ...projections.elections import committee, queries
-from ...voting.definitions.draft import decode_draft
 from ...voting.definitions.moment import to_time
+from ...voting.drafts.documents import decode_draft
 from ...voting.events import PrivateAddress
 from ...voting.tables import ids_in
 from ..plumbing.parse import B64

@@ -27,24 +27,20 @@ from ...projections.results.ballot_sources import with_ballot
 from ...projections.roll import code_keys, proxies
 from ...schemes.blind.projections.boards import bucket_bits, opened_ballots
 from ...voting.anonymity import AnonymitySet
+from ...voting.candidacies.sources import BallotSources
 from ...voting.codes import fingerprint_in
 from ...voting.contests.model import DraftContest, QuestionIds
-from ...voting.contests.sources import BallotSources
 from ...voting.definitions.attachment import Attachment
 from ...voting.definitions.document import DocumentError
-from ...voting.definitions.draft import (
-    Audience,
-    ElectionDraft,
-    EpochsBody,
-    decode_draft,
-    shown_epochs,
-)
 from ...voting.definitions.exact_half import with_exact_half
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.one_office import OneOffice
 from ...voting.definitions.question import DefinitionError, Question
 from ...voting.definitions.unopposed import Unopposed, Vacancy
 from ...voting.definitions.way import Way
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import Audience, ElectionDraft
+from ...voting.drafts.requests import EpochsBody, shown_epochs
 from ...voting.election.book import definition_of
 from ...voting.election.committee import Seat
 from ...voting.election.count_gate import WaitReason

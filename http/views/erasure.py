@@ -31,8 +31,8 @@ from ...voting.definitions.moment import to_time
 from ...voting.election.book import Denied
 from ...voting.election.erasing_voters import VotersErased
 from ...voting.election.mail import CANCELLATION
+from ...voting.leader.voters_erasure import Related, erasures_of
 from ...voting.life_cycle import DRAFT
-from ...voting.voters_erasure import Related, erasures_of
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
 from ..services import Services

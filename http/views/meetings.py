@@ -18,13 +18,13 @@ from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow, State
 from ...projections.roll import proxies
 from ...voting.codes import fingerprint_in
-from ...voting.definitions.calling import QuorumBy
-from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.language import Language
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.way import Way
+from ...voting.drafts.calling import QuorumBy
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.meetings import agenda_version, quorum_version
-from ...voting.presence import Presence, presence, read_quorum
+from ...voting.meetings.presence import Presence, presence, read_quorum
 from ...voting.scheme import SchemeName
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused

@@ -14,10 +14,10 @@ from ...projections.meetings.agenda import as_invited
 from ...projections.meetings.meetings import MeetingRow
 from ...projections.results.decisions import decisions_of
 from ...projections.roll import proxies
-from ...voting.attendance import periods
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import from_time
-from ...voting.presence import Presence, all_members, entitled_members, presence
+from ...voting.meetings.attendance import periods
+from ...voting.meetings.presence import Presence, all_members, entitled_members, presence
 from ...voting.remarks import Remarks
 from ..plumbing.parse import B64
 from ..services import Services

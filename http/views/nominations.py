@@ -18,14 +18,14 @@ from ...projections.results.decisions import unopposed_of
 from ...projections.roll import replacements
 from ...projections.roll.electors import own_electors
 from ...voting import nomination_tables as n
+from ...voting.candidacies.positions import announced
+from ...voting.candidacies.sources import BallotSources
 from ...voting.codes import fingerprint_in
 from ...voting.contests.model import UnopposedRule
-from ...voting.contests.positions import announced
-from ...voting.contests.sources import BallotSources
-from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.unopposed import Unopposed
 from ...voting.definitions.way import Way
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.nominations import ACCEPTED, CONSENTED
 from ...voting.life_cycle import DRAFT
 from ...voting.nominations import CallText, OpenPosition, Profile, Reason

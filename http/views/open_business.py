@@ -5,7 +5,7 @@ from typing import Annotated
 import msgspec
 
 from ...ledger.causes import CauseValues
-from ...voting.open_business import BusinessKind, WarningCode
+from ...voting.meetings.open_business import BusinessKind, WarningCode
 from ..plumbing.parse import B64, doc
 
 

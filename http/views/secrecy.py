@@ -11,7 +11,7 @@ from ...projections.meetings import meetings
 from ...projections.results.anonymity import Action, sets_of
 from ...projections.roll import franchises
 from ...voting.anonymity import WARNINGS, AnonymitySet, Cause, exposure, small
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.life_cycle import Status
 from ...voting.merging import Moves, meeting_merges, merges, vote_merges
 from ...voting.weight import as_number

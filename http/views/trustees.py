@@ -9,7 +9,8 @@ from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.elections.trustees import TrusteeRow
 from ...projections.elections.trustees import of as trustees_of
-from ...voting.definitions.draft import ElectionDraft, decode_draft
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.known_keys import key_hash
 from ...voting.life_cycle import PUBLISHED
 from ...voting.scheme import has_trustees

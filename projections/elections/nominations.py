@@ -5,7 +5,7 @@ from typing import Any, NamedTuple, TypeVar
 
 from ...ledger.format.entry import Entry
 from ...voting import nomination_tables as n
-from ...voting.definitions.draft import decode_draft
+from ...voting.drafts.documents import decode_draft
 from ...voting.election.messages import P, read_private
 from ...voting.election.nominations import NominationChanged
 from ...voting.nominations import CallText

@@ -13,7 +13,7 @@ from psycopg import sql
 from ...ledger.format.entry import decode_map
 from ...ledger.format.members import CONF_KINDS, NodeRecord, membership_of
 from ...ledger.raft.quorum import majority
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.committee import Seat
 from ...voting.election.count_gate import WaitReason, count_waits_for
 from ...voting.life_cycle import UNCOUNTED, Status

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ...voting.definitions.draft import decode_draft
+from ...voting.drafts.documents import decode_draft
 from ..db.rows import Connection, column, select
 from . import queries
 

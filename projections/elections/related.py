@@ -2,7 +2,7 @@
 
 from ...ledger.format.entry import parse
 from ...voting import tables as t
-from ...voting.voters_erasure import Related
+from ...voting.leader.voters_erasure import Related
 from ..db.rows import Connection, column, select
 from .rounds import bare_election, drafted_rounds
 

@@ -8,12 +8,12 @@ from itertools import count
 from typing import NamedTuple, cast
 
 from ...voting import tables as t
-from ...voting.contests.sources import on_ballot
-from ...voting.definitions.draft import decode_draft
+from ...voting.candidacies.sources import on_ballot
+from ...voting.drafts.documents import decode_draft
 from ...voting.franchise import Franchise
 from ...voting.further_rounds.round_changes import ComparedRoll, RollLine
+from ...voting.leader.rounds import OpenedRound
 from ...voting.life_cycle import CANCELLED
-from ...voting.rounds import OpenedRound
 from ...voting.vote_links import further_round_of
 from ...voting.weight import joined
 from ..db.rows import Connection, column, select

@@ -15,14 +15,14 @@ from ...ledger.store.vault import Vault
 from ...ledger.turns import take_turn
 from ...voting import commands as c
 from ...voting.commands import CommandError, decode_command
-from ...voting.contests.checks import Checked
 from ...voting.decide import Decide, decide, reads
 from ...voting.election.api_keys import WithApiKey
 from ...voting.election.lookalikes import has_voting_begun, match_rows, voting_rows
 from ...voting.election.meetings import CORRECTED_RULES_SINCE
 from ...voting.election.rounds import RulesFixed
-from ...voting.key_scope import decide_with_key
-from ...voting.leading_rounds import Family, decide_in_family, family_rows
+from ...voting.leader.checks import Checked
+from ...voting.leader.key_scope import decide_with_key
+from ...voting.leader.leading_rounds import Family, decide_in_family, family_rows
 from ...voting.state import Change, Place
 from ..db.private import PrivateReader
 from ..db.rows import Connection

@@ -1,4 +1,4 @@
-"""Loads the other rounds of an election for the leader's decisions: see `voting/leading_rounds.py`.
+"""Loads the other rounds of an election for the leader's decisions: see `voting/leader/leading_rounds.py`.
 
 Votes wait while a batch is prepared, so no decision is derived here. If one is missing, that begins in the background,
 and the command is refused until it is there.
@@ -11,13 +11,13 @@ from dataclasses import replace
 from psycopg import AsyncConnection
 
 from ...voting import commands as c
-from ...voting.contests.checks import draft_in
-from ...voting.contests.offices import counted_votes
-from ...voting.contests.sources import on_ballot
-from ...voting.definitions.draft import decode_draft
+from ...voting.candidacies.offices import counted_votes
+from ...voting.candidacies.sources import on_ballot
+from ...voting.drafts.documents import decode_draft
 from ...voting.election.book import Violation, definition_of
 from ...voting.election.erasing_voters import EraseVoters
-from ...voting.leading_rounds import DraftLinks, EarlierOffices, Family, PlannedRound
+from ...voting.leader.checks import draft_in
+from ...voting.leader.leading_rounds import DraftLinks, EarlierOffices, Family, PlannedRound
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..elections import queries

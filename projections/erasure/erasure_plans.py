@@ -11,15 +11,15 @@ from dataclasses import dataclass, field
 from ...ledger.errors import Unavailable
 from ...ledger.format.base64url import b64
 from ...mail.letter import word
-from ...voting.agenda import Agenda
 from ...voting.definitions.language import Language
 from ...voting.election.addresses import ListedAddress
 from ...voting.election.erasing import Part
 from ...voting.election.messages import read_private
 from ...voting.election.redaction import Redact
+from ...voting.leader.voters_erasure import Related
+from ...voting.meetings.agenda import Agenda
 from ...voting.mentions import Mentions
 from ...voting.redactor import Redactor
-from ...voting.voters_erasure import Related
 from ..db.private import PrivateReader, address_in, named_in
 from ..db.rows import Connection, column, select
 from ..elections import queries

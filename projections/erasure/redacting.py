@@ -15,9 +15,9 @@ from ...ledger.format.base64url import b64
 from ...ledger.format.entry import Entry, decode_map
 from ...ledger.format.frame import frame_hash
 from ...ledger.turns import take_turn
-from ...voting.agenda import Agenda
 from ...voting.definitions import document
-from ...voting.definitions.draft import ElectionDraft, decode_draft
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.erasing import Part
 from ...voting.election.exclusions import ExclusionChanged
 from ...voting.election.mail import MailBounced, MailReported, Settled
@@ -25,6 +25,7 @@ from ...voting.election.messages import read_private
 from ...voting.election.nominations import NominationChanged
 from ...voting.election.redaction import COPIED, DRAFTS, MAIL_REPORTS, NOTES, TEXTS, MailStates, Redact, may_redact
 from ...voting.life_cycle import CANCELLED, FINISHED
+from ...voting.meetings.agenda import Agenda
 from ...voting.redactor import Redactor, outline, texts_in, without_ballot
 from ...voting.remarks import Remarks
 from ..db.private import IS_READABLE, PrivateReader, named_in

@@ -19,7 +19,7 @@ from ...mail.message import MailMessage, compose
 from ...mail.notices import Occasion
 from ...mail.provider import Provider
 from ...mail.transport import Delivery
-from ...voting.definitions.draft import decode_draft
+from ...voting.drafts.documents import decode_draft
 from ...voting.election.addresses import NOBODY, ListedAddress
 from ...voting.election.mail import CANCELLATION, INVITATION, MailOrdered
 from ...voting.life_cycle import OPEN

@@ -20,8 +20,9 @@ from ...mail.message import MailMessage, compose
 from ...mail.notices import letterhead, moment
 from ...mail.transport import Delivery
 from ...voting import nomination_tables as n
-from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.definitions.moment import zone_of
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.nomination_mail import ClaimNews
 from ...voting.election.nominations import lacks_support
 from ...voting.life_cycle import CANCELLED

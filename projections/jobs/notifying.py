@@ -17,7 +17,7 @@ from ...ledger.raft.core import LEADER
 from ...mail.letter import Kind
 from ...mail.notices import Occasion, letterhead
 from ...mail.outbox import Outbox
-from ...voting.definitions.draft import decode_draft
+from ...voting.drafts.documents import decode_draft
 from ...voting.life_cycle import DRAFT, OPEN
 from ...voting.tables import ids_in
 from ..accounts.branding import current_branding

@@ -9,7 +9,7 @@ from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
 from ...mail.outbox import Outbox
 from ...voting import commands as c
-from ...voting.voters_erasure import DAY_US
+from ...voting.leader.voters_erasure import DAY_US
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..erasure.committee_mail import CommitteeMail

@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 
 from ...mail.notices import Occasion
-from ...voting.contests.positions import announced
+from ...voting.candidacies.positions import announced
 from ...voting.election.mail import NOMINATION_DEADLINE, NOMINATIONS
 from ..db.private import PrivateReader
 from ..db.rows import Connection

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from ...ledger.format.entry import Entry, parse
 from ...ledger.format.frame import frame_hash, u64
-from ...voting.agenda import NO_AGENDA, Agenda, AgendaItem
-from ...voting.definitions.draft import ElectionDraft, decode_draft
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.events import (
     AgendaOrdered,
     AgendaWritten,
@@ -22,7 +22,8 @@ from ...voting.events import (
     read_private,
 )
 from ...voting.life_cycle import CANCELLED
-from ...voting.notice import item_wording
+from ...voting.meetings.agenda import NO_AGENDA, Agenda, AgendaItem
+from ...voting.meetings.notice import item_wording
 from ..db.derived import Derived
 from ..db.private import PrivateReader
 from ..db.rows import Connection, column, select

@@ -7,7 +7,7 @@ import msgspec
 
 from ...ledger.format.entry import parse
 from ...ledger.turns import in_turns
-from ...voting.attendance import Movement, Period
+from ...voting.meetings.attendance import Movement, Period
 from ..db.rows import Connection, column, select
 from ..roll import paper
 from ..roll.replacements import newest_ids

@@ -6,9 +6,9 @@ from typing import NamedTuple
 
 from ...ledger.format.entry import Entry
 from ...voting.counting.traits import traits_of
-from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.question import Question
 from ...voting.directions import MotionAnswer, motion_id, wording_hash
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.events import HolderInstructed, ProxyDirected, read_private
 from ...voting.vote_links import Lineage
 from ..db.private import PrivateReader

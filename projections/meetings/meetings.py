@@ -10,7 +10,7 @@ from msgspec import UNSET
 from ...voting.definitions.meeting import Guest, InMeeting, census
 from ...voting.election.exclusions import as_excluded
 from ...voting.life_cycle import Status
-from ...voting.presence import Headcount
+from ...voting.meetings.presence import Headcount
 from ...voting.tables import Voter
 from ...voting.weight import Weight, joined
 from ..db.rows import Connection, column, fetch, first, select

@@ -2,8 +2,9 @@
 
 from typing import NamedTuple
 
-from ...voting.agenda import AgendaItem
-from ...voting.definitions.draft import ElectionDraft, decode_draft
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import ElectionDraft
+from ...voting.meetings.agenda import AgendaItem
 from ...voting.vote_links import Lineage
 from ..db.private import PrivateReader, named_in
 from ..db.rows import Connection, select

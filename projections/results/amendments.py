@@ -5,7 +5,8 @@ from typing import NamedTuple
 
 import msgspec
 
-from ...voting.definitions.draft import ElectionDraft, decode_draft
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.readable import EventFilter
 from .. import event_index
 from ..db.private import PrivateReader

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Literal
 
 from ...voting.anonymity import NOT_YET, AnonymitySet, Ballots, Candidacy, EarlierVote, anonymity_sets
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.roll_call import drops_weights
 from ...voting.franchise import Franchise
 from ...voting.identity import folded

@@ -11,20 +11,12 @@ from ...ledger.clock import system_time_us
 from ...ledger.decision import Refusal
 from ...ledger.format.base64url import b64, unb64
 from ...voting import nomination_tables as n
-from ...voting.contests.checks import Checked, are_current, check_command, draft_in, rows_of
+from ...voting.candidacies.printed_nominees import with_erased_as_printed
+from ...voting.candidacies.sources import BallotSources, StoredDraft
 from ...voting.contests.model import DraftContest, Nominee
-from ...voting.contests.printed_nominees import with_erased_as_printed
-from ...voting.contests.round_limits import SealedCaps, held_contest, sealed_caps
-from ...voting.contests.sources import BallotSources, StoredDraft
-from ...voting.definitions.draft import (
-    ElectionDraft,
-    decode_draft,
-    is_derived,
-    with_contests,
-    with_half_rule,
-    with_people_recognised,
-    without_contests,
-)
+from ...voting.drafts.documents import decode_draft, is_derived
+from ...voting.drafts.draft import ElectionDraft, with_contests, with_half_rule, without_contests
+from ...voting.drafts.questions.as_contests import with_people_recognised
 from ...voting.election.book import Denied
 from ...voting.election.drafts import AmendElection
 from ...voting.election.meetings import MeetingBegan
@@ -32,10 +24,12 @@ from ...voting.election.nominations import ACCEPTED, BallotFilled
 from ...voting.election.vote_opening import OpenMeetingVote
 from ...voting.further_rounds.next_round import seats_at_stake
 from ...voting.further_rounds.standing import ContestStanding
-from ...voting.leading_rounds import PENDING
+from ...voting.leader.checks import Checked, are_current, check_command, draft_in, rows_of
+from ...voting.leader.leading_rounds import PENDING
 from ...voting.life_cycle import CANCELLED, DRAFT
 from ...voting.nominations import CallText, OpenPosition, Profile, Reason
 from ...voting.readable import EventFilter
+from ...voting.redrafting.round_limits import SealedCaps, held_contest, sealed_caps
 from ...voting.rulings import ruling_of
 from ...voting.seating.decision_types import RoundLink
 from ...voting.state import Place, View

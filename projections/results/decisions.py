@@ -14,18 +14,18 @@ from ...ledger.format.frame import frame_hash, u64
 from ...voting import tables as t
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.definition import decode_definition
-from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.unopposed import vacancies_in
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.further_rounds.advice import SkippedOfficer, skipped_officers
 from ...voting.further_rounds.next_round import can_continue
 from ...voting.further_rounds.rehearsal import changes_earlier_rounds
 from ...voting.further_rounds.round_changes import ComparedRoll, RoundChange
 from ...voting.further_rounds.rounds import END_OF_LOG, Chain, CountedRound, chained, decide_rounds
 from ...voting.further_rounds.standing import ContestStanding, changes_before_count, standings
-from ...voting.leading_rounds import DraftLinks, Family, PlannedRound
+from ...voting.leader.leading_rounds import DraftLinks, Family, PlannedRound
+from ...voting.leader.rounds import OpenedRound
 from ...voting.life_cycle import CANCELLED
-from ...voting.presence import lacks_quorum
-from ...voting.rounds import OpenedRound
+from ...voting.meetings.presence import lacks_quorum
 from ...voting.rulings import in_force
 from ...voting.seating.contest import BallotsNeeded
 from ...voting.seating.decision import Decision, Ruling

@@ -9,9 +9,9 @@ from ...ledger.format.base64url import b64
 from ...voting import tables as t
 from ...voting.further_rounds.repeats import RepeatBasis, repeat_bases
 from ...voting.further_rounds.rounds import END_OF_LOG, CountedRound, chained
-from ...voting.lasting_departures import lasting_departures
-from ...voting.leading_rounds import Family
-from ...voting.rounds import OpenedRound
+from ...voting.leader.lasting_departures import lasting_departures
+from ...voting.leader.leading_rounds import Family
+from ...voting.leader.rounds import OpenedRound
 from ...voting.rulings import ruling_of
 from ...voting.seating.decision_types import DEPARTURES
 from ..db.rows import Connection

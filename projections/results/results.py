@@ -12,10 +12,10 @@ from ...voting.anonymity import is_exposed_by_reentry
 from ...voting.counting.outcome import outcomes_of
 from ...voting.counting.result_types import CountDocument
 from ...voting.definitions.definition import decode_definition
-from ...voting.definitions.draft import ElectionDraft
-from ...voting.leading_rounds import Family
+from ...voting.drafts.draft import ElectionDraft
+from ...voting.leader.leading_rounds import Family
 from ...voting.life_cycle import CANCELLED, TALLIED
-from ...voting.presence import is_quorate
+from ...voting.meetings.presence import is_quorate
 from ...voting.seating.decision_types import Decision, RoundLink
 from ...voting.vote_links import amendments_before
 from ..db.private import PrivateReader

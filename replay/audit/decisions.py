@@ -10,9 +10,9 @@ from ...voting.election.roll import franchise_of
 from ...voting.further_rounds.round_changes import ComparedRoll, RollLine
 from ...voting.further_rounds.rounds import Chain, CountedRound, chained
 from ...voting.further_rounds.standing import ContestStanding, corrected_decision, standings
+from ...voting.leader.rounds import OpenedRound
 from ...voting.life_cycle import CANCELLED
-from ...voting.presence import Headcount, is_quorate
-from ...voting.rounds import OpenedRound
+from ...voting.meetings.presence import Headcount, is_quorate
 from ...voting.rulings import in_force, ruling_of
 from ...voting.seating.unopposed import UnopposedResult, decide_unopposed
 from .count import Recount

@@ -10,7 +10,7 @@ from ...voting.election.opening import ElectionOpened
 from ...voting.election.rulings import AfterCount, RulingMade, RulingTakenBack
 from ...voting.further_rounds.next_round import can_continue
 from ...voting.further_rounds.rounds import Chain
-from ...voting.rounds import OpenedRound, being_voted_on
+from ...voting.leader.rounds import OpenedRound, being_voted_on
 from ...voting.rulings import fixed_rules_of, misfit
 from ...voting.seating.decision_types import SEAT_KEEPING, RoundLink
 from .state import AuditState, NotedAct, checks

@@ -33,7 +33,7 @@ from ballot.schemes.blind.voting.envelope import Context, ballot_id, seal
 from ballot.voting import commands as c
 from ballot.voting.choice import encode_choice
 from ballot.voting.definitions.definition import decode_definition
-from ballot.voting.definitions.draft import CLAIMS_S
+from ballot.voting.drafts.draft import CLAIMS_S
 from ballot.voting.events import Event
 
 REPLACED = 2

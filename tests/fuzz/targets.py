@@ -55,8 +55,9 @@ from ballot.voting.counting.method import Form
 from ballot.voting.cryptography.keycheck import WeakKey, check_one_use_key
 from ballot.voting.definitions import definition as definitions
 from ballot.voting.definitions import document
-from ballot.voting.definitions import draft as drafts
 from ballot.voting.definitions.definition import DefinitionError
+from ballot.voting.drafts import documents, editing, requests
+from ballot.voting.drafts import draft as drafts
 from ballot.voting.events import EventError, UnknownKind, read_event
 from tests.fuzz.shapes import FRAME, JSON, LINES, MSGPACK, Shape
 from tests.support.exporting import as_bytes
@@ -198,7 +199,18 @@ def _commands() -> list[bytes]:
 @cache
 def _bodies() -> list[type[msgspec.Struct]]:
     """Whatever a request may have as its body, and what a mail's link or a page's cursor could be made of."""
-    modules: tuple[ModuleType, ...] = (auth, credentials, diag, drafts, elections, opening, roll, votes)
+    modules: tuple[ModuleType, ...] = (
+        auth,
+        credentials,
+        diag,
+        documents,
+        drafts,
+        elections,
+        opening,
+        requests,
+        roll,
+        votes,
+    )
     found = {kind for module in modules for kind in vars(module).values() if isinstance(kind, type)}
     structs = [kind for kind in found if issubclass(kind, msgspec.Struct)]
     return sorted((kind for kind in structs if kind.__struct_config__.forbid_unknown_fields), key=repr)
@@ -213,9 +225,9 @@ def _decode_bodies(data: bytes) -> None:
             continue
         taken += 1
         assert decode_body(shape, encode_body(body)) == body
-        if isinstance(body, drafts.DraftBody):
+        if isinstance(body, requests.DraftBody):
             with suppress(DefinitionError):
-                drafts.decode_draft(drafts.encode_draft(drafts.draft_of(body)))
+                documents.decode_draft(documents.encode_draft(editing.draft_of(body)))
     if not taken:
         raise Refused("MalformedBody", "no request has this body")
 

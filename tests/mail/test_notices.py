@@ -12,8 +12,10 @@ from ballot.mail.notices import Occasion
 from ballot.reports.record import record_of_count
 from ballot.voting.counting import count_election
 from ballot.voting.counting.at_opening import OtherVerdict, Verdict
-from ballot.voting.definitions.draft import DraftBody, DraftChange, amended, decode_draft, draft_of, encode_draft
 from ballot.voting.definitions.question import DefinitionError
+from ballot.voting.drafts.documents import decode_draft, encode_draft
+from ballot.voting.drafts.editing import amended, draft_of
+from ballot.voting.drafts.requests import DraftBody, DraftChange
 
 QUESTION = {"text": "Who shall chair?", "method": "plurality", "options": ["Mira", "Joon"], "max_choices": 1}
 

@@ -13,13 +13,18 @@ from contextlib import suppress
 from msgspec import UNSET
 
 from ballot.voting import nomination_tables as n
-from ballot.voting.contests import checks
 from ballot.voting.contests.model import Detail, DraftCandidate, DraftContest, NominationTerms, Nominee
-from ballot.voting.contests.sources import BallotSources, StoredDraft
 from ballot.voting.definitions.draft import DraftChange, ElectionDraft, amended, decode_draft, encode_draft
 from ballot.voting.definitions.question import DefinitionError
 from ballot.voting.life_cycle import CANCELLED, DRAFT, TALLIED
 from ballot.voting.nominations import CallText, ContestLink
+
+if __name__ == "__main__":  # These are their places in 0.5.0.
+    from ballot.voting.contests import checks
+    from ballot.voting.contests.sources import BallotSources, StoredDraft
+else:
+    from ballot.voting.candidacies.sources import BallotSources, StoredDraft
+    from ballot.voting.leader import checks
 
 HOST = bytes(16)
 SPELLINGS = [

@@ -45,8 +45,10 @@ FOR_PROGRAMS = {
     "voting/further_rounds": "rounds second_round",
     "voting/cryptography": "__init__ ed25519 keycheck",
     "voting/definitions": """
-        __init__ attachment calling decision_rules definition document draft drafting entering language looks
+        __init__ attachment decision_rules definition document drafting entering epochs language looks
         meeting moment one_office percentages question unopposed way weight_classes""",
+    "voting/drafts": "calling documents draft editing requests",
+    "voting/drafts/questions": "as_contests",
 }
 """The modules that programs outside the servers use, by folder. A new module is private until it is listed here."""
 METHODS = ("get", "put", "post", "patch", "delete")

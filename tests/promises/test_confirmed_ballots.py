@@ -14,11 +14,13 @@ from pathlib import Path
 
 import pytest
 
-from ballot.voting.contests.copies import Original, new_draft
 from ballot.voting.contests.entering import as_listed
 from ballot.voting.contests.names import same_key
-from ballot.voting.definitions.draft import DraftChange, amended, decode_draft, encode_draft
 from ballot.voting.definitions.question import DefinitionError
+from ballot.voting.drafts.documents import decode_draft, encode_draft
+from ballot.voting.drafts.editing import amended
+from ballot.voting.drafts.requests import DraftChange
+from ballot.voting.redrafting.copies import Original, new_draft
 from tests.promises import confirmed_ballots
 from tests.promises.confirmed_ballots import HOST, Case, unopposed_in
 from tests.support.releases import RELEASE_0_5, unpack

@@ -6,7 +6,9 @@ import sys
 import pytest
 
 from ballot.voting.contests.model import DraftCandidate, DraftContest
-from ballot.voting.definitions.draft import DraftChange, ElectionDraft, amended
+from ballot.voting.drafts.draft import ElectionDraft
+from ballot.voting.drafts.editing import amended
+from ballot.voting.drafts.requests import DraftChange
 from tests.support.exporting import as_bytes
 from tests.support.releases import RELEASE, RELEASE_0_5, unpack
 from tests.world.rounds import Rounds, members, motion

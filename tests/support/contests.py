@@ -2,19 +2,14 @@
 
 from ballot.voting import commands as c
 from ballot.voting import nomination_tables as n
-from ballot.voting.contests import checks
+from ballot.voting.candidacies.sources import BallotSources, StoredDraft
 from ballot.voting.contests.model import DraftContest, Nominations, NominationTerms, Nominee
-from ballot.voting.contests.sources import BallotSources, StoredDraft
-from ballot.voting.definitions.draft import (
-    DraftChange,
-    ElectionDraft,
-    amended,
-    decode_draft,
-    encode_ballot,
-    encode_draft,
-    with_contests,
-)
+from ballot.voting.drafts.documents import decode_draft, encode_ballot, encode_draft
+from ballot.voting.drafts.draft import ElectionDraft, with_contests
+from ballot.voting.drafts.editing import amended
+from ballot.voting.drafts.requests import DraftChange
 from ballot.voting.election.book import Denied
+from ballot.voting.leader import checks
 from ballot.voting.nominations import CallText, ContestLink
 from ballot.voting.seating.decision import decide_election
 from tests.support import decisions

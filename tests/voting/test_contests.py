@@ -8,27 +8,20 @@ import pytest
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ballot.voting.contests import checks
-from ballot.voting.contests.copies import Original, new_draft
-from ballot.voting.contests.from_questions import contest_of
+from ballot.voting.candidacies.sources import BallotSources, StoredDraft
 from ballot.voting.contests.model import Detail, DraftCandidate, DraftContest, Nominations, NominationTerms
-from ballot.voting.contests.sources import BallotSources, StoredDraft
 from ballot.voting.counting import METHODS
 from ballot.voting.counting.traits import traits_of
-from ballot.voting.definitions.draft import (
-    DraftChange,
-    amended,
-    body_of,
-    decode_draft,
-    draft_of,
-    encode_ballot,
-    encode_draft,
-    with_contests,
-    without_contests,
-)
 from ballot.voting.definitions.question import DefinitionError, Question
 from ballot.voting.definitions.unopposed import Unopposed, Vacancy
+from ballot.voting.drafts.documents import decode_draft, encode_ballot, encode_draft
+from ballot.voting.drafts.draft import with_contests, without_contests
+from ballot.voting.drafts.editing import amended, body_of, draft_of
+from ballot.voting.drafts.questions.from_questions import contest_of
+from ballot.voting.drafts.requests import DraftChange
+from ballot.voting.leader import checks
 from ballot.voting.nominations import CallText, OpenPosition
+from ballot.voting.redrafting.copies import Original, new_draft
 from ballot.voting.seating.decision import decide_election
 from tests.support import decisions
 from tests.support.contests import (

@@ -6,8 +6,10 @@ import pytest
 from msgspec import UNSET
 
 from ballot.voting.definitions.definition import DefinitionError
-from ballot.voting.definitions.draft import DraftBody, DraftChange, amended, draft_of, encode_draft
 from ballot.voting.definitions.moment import from_time
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.editing import amended, draft_of
+from ballot.voting.drafts.requests import DraftBody, DraftChange
 from tests.world.life import CLOSES_US, QUESTION, Life, accepted, refused
 from tests.world.paper import PaperLife
 from tests.world.waiting import WaitingLife

@@ -9,16 +9,11 @@ import pytest
 from ballot.http.plumbing.parse import decode
 from ballot.http.plumbing.problems import Refused
 from ballot.voting.definitions.definition import DefinitionError
-from ballot.voting.definitions.draft import (
-    DraftBody,
-    DraftChange,
-    ElectionDraft,
-    amended,
-    decode_draft,
-    draft_of,
-    encode_draft,
-)
 from ballot.voting.definitions.question import Question
+from ballot.voting.drafts.documents import decode_draft, encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
+from ballot.voting.drafts.editing import amended, draft_of
+from ballot.voting.drafts.requests import DraftBody, DraftChange
 
 QUESTION = Question("Who?", "plurality", ["A", "B"], 1)
 DRAFT = ElectionDraft("Board", [QUESTION], 0, 1_900_000_000_000_000)

@@ -5,9 +5,10 @@ from msgspec.structs import replace
 
 from ballot.voting.contests.ballot import check_people, derive_ballot
 from ballot.voting.contests.model import Detail
-from ballot.voting.definitions.draft import encode_draft, with_contests
 from ballot.voting.definitions.question import About, DefinitionError, Question
 from ballot.voting.definitions.unopposed import Unopposed
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.draft import with_contests
 from ballot.voting.nominations import OpenPosition
 from tests.support.contests import EMPTY, board, called, drafted, nominee, opening, refusal, saved, sources_of
 

@@ -9,7 +9,7 @@ from ballot.ledger.decision import Known
 from ballot.voting import commands as c
 from ballot.voting.definitions import document
 from ballot.voting.definitions.question import DefinitionError
-from ballot.voting.presence import Headcount, presence, read_quorum, written_quorum
+from ballot.voting.meetings.presence import Headcount, presence, read_quorum, written_quorum
 from tests.world.election import ELECTION
 from tests.world.life import Ledger, Life, refused
 from tests.world.meeting import Vote, meeting_log

@@ -3,8 +3,8 @@
 import pytest
 from msgspec.structs import replace
 
-from ballot.voting.definitions.draft import ElectionDraft
 from ballot.voting.definitions.question import Question
+from ballot.voting.drafts.draft import ElectionDraft
 from ballot.voting.franchise import Franchise
 from ballot.voting.merging import MAX_MOVED, class_for, meeting_merges, merged, merges, vote_merges
 

@@ -7,7 +7,9 @@ from ballot.ledger.decision import Known
 from ballot.voting import commands as c
 from ballot.voting import tables as t
 from ballot.voting.definitions.definition import DefinitionError
-from ballot.voting.definitions.draft import DraftBody, EpochsBody, draft_of, encode_draft
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.editing import draft_of
+from ballot.voting.drafts.requests import DraftBody, EpochsBody
 from tests.world.life import QUESTION
 from tests.world.log import Ledger, accepted, refused
 from tests.world.named import NamedLife

@@ -11,7 +11,9 @@ from ballot.voting import proxy
 from ballot.voting.decide import decide
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import decode_definition, encode_definition
-from ballot.voting.definitions.draft import DraftBody, DraftChange, amended, draft_of, encode_draft
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.editing import amended, draft_of
+from ballot.voting.drafts.requests import DraftBody, DraftChange
 from tests.world import proxies as world
 from tests.world.coded import KEY, voter_key
 from tests.world.election import ELECTION, ORGANISER, QUESTIONS

@@ -6,13 +6,15 @@ import pytest
 from msgspec.structs import replace
 
 from ballot.voting import commands as c
-from ballot.voting import leading_rounds
 from ballot.voting.counting.seat_rules import FurtherRound
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import DefinitionError, check_questions
-from ballot.voting.definitions.draft import DraftChange, amended, encode_draft
 from ballot.voting.definitions.unopposed import Unopposed
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.editing import amended
+from ballot.voting.drafts.requests import DraftChange
 from ballot.voting.further_rounds.rounds import CountedRound, chained, continues
+from ballot.voting.leader import leading_rounds
 from ballot.voting.seating import workable
 from tests.support.both_audits import report as report
 from tests.support.guards import fails_without, instead, without

@@ -8,8 +8,10 @@ from ballot.replay.audit.show import election_lines
 from ballot.voting import commands as c
 from ballot.voting import tables as t
 from ballot.voting.decide import decide, reads
-from ballot.voting.definitions.draft import DraftBody, draft_of, encode_draft
 from ballot.voting.definitions.question import Question
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.editing import draft_of
+from ballot.voting.drafts.requests import DraftBody
 from ballot.voting.state import put
 from ballot.voting.versions import version_needed
 from tests.support.auditing import audited

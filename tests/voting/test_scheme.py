@@ -12,7 +12,10 @@ from ballot.voting import scheme
 from ballot.voting import tables as t
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import Definition, DefinitionError, decode_definition, encode_definition
-from ballot.voting.definitions.draft import DraftChange, ElectionDraft, amended, encode_draft
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
+from ballot.voting.drafts.editing import amended
+from ballot.voting.drafts.requests import DraftChange
 from ballot.voting.election import book
 from ballot.voting.election.erasing import require_counted
 from ballot.voting.election.participation import has_voted, voted_offline

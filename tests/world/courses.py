@@ -7,11 +7,11 @@ from ballot.ledger.decision import NewEvent
 from ballot.voting import commands as c
 from ballot.voting import events as e
 from ballot.voting import proxy
-from ballot.voting.agenda import Agenda
 from ballot.voting.directions import MotionAnswer
 from ballot.voting.election.book import happens
 from ballot.voting.election.remarks import WriteRemarks
 from ballot.voting.election.retention import YEAR_US
+from ballot.voting.meetings.agenda import Agenda
 from ballot.voting.remarks import Remarks
 from tests.world import mixnet
 from tests.world.coded import KEY

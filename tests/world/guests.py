@@ -8,10 +8,10 @@ from msgspec.structs import replace
 from ballot.schemes.blind.voting.definition import BlindDefinition, pad_length
 from ballot.voting import codes
 from ballot.voting import commands as c
-from ballot.voting.agenda import Agenda
 from ballot.voting.definitions.definition import Question
 from ballot.voting.definitions.meeting import Excluded, Guest, InMeeting
 from ballot.voting.directions import MotionAnswer
+from ballot.voting.meetings.agenda import Agenda
 from ballot.voting.proxy import holder_commitment
 from tests.world.coded import voter_key
 from tests.world.election import ELECTION, ORGANISER, ElectionLog

@@ -23,8 +23,8 @@ from ballot.voting import commands as c
 from ballot.voting.attestation import board_message
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import Question, Roll, election_id, encode_definition
-from ballot.voting.definitions.draft import Epochs
 from ballot.voting.definitions.drafting import BOUND
+from ballot.voting.definitions.epochs import Epochs
 from tests.world.election import define
 from tests.world.keys import key
 from tests.world.log import OPENS_US as OPENS_US

@@ -22,7 +22,8 @@ from ballot.schemes.mixnet.voting.turns import MixTurns, opened_election
 from ballot.voting import commands as c
 from ballot.voting import tables as t
 from ballot.voting.definitions.definition import Question, Roll, encode_definition
-from ballot.voting.definitions.draft import ElectionDraft, common_definition, encode_draft
+from ballot.voting.drafts.documents import common_definition, encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
 from ballot.voting.franchise import Franchise
 from ballot.voting.tally import count_document
 from tests.support.mixnet import NAMES, fixed_draw

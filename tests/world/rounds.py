@@ -24,20 +24,16 @@ from ballot.voting import tables as t
 from ballot.voting.counting.conditions import electorates
 from ballot.voting.decide import reads
 from ballot.voting.definitions.definition import Question, Roll, decode_definition, encode_definition
-from ballot.voting.definitions.draft import (
-    DraftChange,
-    ElectionDraft,
-    amended,
-    common_definition,
-    encode_ballot,
-    encode_draft,
-)
+from ballot.voting.drafts.documents import common_definition, encode_ballot, encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
+from ballot.voting.drafts.editing import amended
+from ballot.voting.drafts.requests import DraftChange
 from ballot.voting.franchise import Franchise
 from ballot.voting.further_rounds.rounds import Chain, chained
 from ballot.voting.further_rounds.second_round import next_question, with_field
 from ballot.voting.further_rounds.standing import changes_before_count, standings
-from ballot.voting.leading_rounds import Family, decide_in_family, family_rows
-from ballot.voting.rounds import OpenedRound
+from ballot.voting.leader.leading_rounds import Family, decide_in_family, family_rows
+from ballot.voting.leader.rounds import OpenedRound
 from ballot.voting.tally import Count
 from tests.world.election import ORGANISER, Voter, attestation, root_of
 from tests.world.life import stuff

@@ -9,7 +9,7 @@ from ...http.plumbing.problems import Refused
 from ...http.services import Services
 from ...http.signin.permissions import shown_election
 from ...projections.db.rows import Connection, column, select
-from ...voting.definitions.draft import ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from .projections.progress import MixProgress, Stage, TrusteeProgress, Turn, progress_of
 from .projections.state import steps_of
 from .voting import tables as own

@@ -1,1 +1,1 @@
-"""What an election is about: its draft, and the definition that the opening makes of it."""
+"""What an election is about: its questions, and the definition that its opening fixes."""

@@ -1,7 +1,7 @@
 """What a meeting has beside its votes: place, chair, minute-taker, items without a vote, and notes.
 
-It decides no vote, and may name anybody. So it is one private part, which each change replaces. `voting/agenda.py` has
-its content.
+It decides no vote, and may name anybody. So it is one private part, which each change replaces.
+`voting/meetings/agenda.py` has its content.
 """
 
 from typing import Literal

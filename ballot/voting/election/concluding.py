@@ -17,7 +17,7 @@ from .messages import Command, PrivatePart, read_private
 
 
 class ConcludeElection(Command, frozen=True):
-    """The `amendment` fixes the draft, unless a ruling has done so. The leader checks it in `contests/checks.py`."""
+    """The `amendment` fixes the draft, unless a ruling has done so. The leader checks it in `leader/checks.py`."""
 
     command: bytes
     election: bytes

@@ -1,7 +1,7 @@
 """The owner of a finished election erases its voters' details. Accounts and other elections keep theirs.
 
 Each node finds the private parts by itself (`projections/erasure/erasing.py`). The leader extends the erasure to the
-related elections, and checks what depends on those (`voting/voters_erasure.py`).
+related elections, and checks what depends on those (`voting/leader/voters_erasure.py`).
 """
 
 from ...ledger.decision import Known

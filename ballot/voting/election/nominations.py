@@ -6,7 +6,7 @@
 The public log shows only that something was recorded. Who and what is in two private parts: one with ids, from which
 the tables follow, and before it one with the texts, which can be erased without changing a table. Only the nodes have
 these tables, so the leader alone decides, and auditors have no rules to check. `voting/nominations.py` has the texts,
-and `contests/checks.py` the rules that need them.
+and `leader/checks.py` the rules that need them.
 """
 
 from typing import Annotated, Any, Literal

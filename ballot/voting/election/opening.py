@@ -10,9 +10,9 @@ from ...ledger.format.entry import SALT_BYTES, Entry, private_digest
 from .. import orders
 from .. import tables as t
 from ..definitions.definition import Definition, DefinitionError, election_id
-from ..definitions.draft import is_derived
 from ..definitions.drafting import differences
 from ..definitions.moment import to_time
+from ..drafts.documents import is_derived
 from ..further_rounds.second_round import may_have_further_round
 from ..life_cycle import DRAFT, FROZEN, OPEN, RUNNING, SCHEDULED, Status, When
 from ..nomination_tables import NominationCall
@@ -134,7 +134,7 @@ def open_election(view: View, cmd: OpenElection, now_us: int) -> Decided:
     require_unopened(election.status, election.eid)
     _require_unchanged(view, election, cmd)
     call = view.get(NominationCall, cmd.election)
-    # A derived ballot may have no position left, which `contests/checks.py` finds out.
+    # A derived ballot may have no position left, which `leader/checks.py` finds out.
     if call and not (call.is_on_ballot or call.is_erased or is_derived(cmd.draft)):
         raise Denied("NominationsPending", "put the accepted candidates on the ballot first, or erase the nominations")
     definition = definition_of(cmd.definition)

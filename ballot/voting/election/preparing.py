@@ -10,9 +10,10 @@ from ...ledger.format.entry import Entry
 from ...ledger.format.frame import frame_hash
 from ..counting.conditions import check_quorum, electorates, groups_named
 from ..definitions.definition import CommonDefinition, Roll
-from ..definitions.draft import ElectionDraft, common_definition
 from ..definitions.meeting import InMeeting
 from ..definitions.question import DefinitionError, Question, checking
+from ..drafts.documents import common_definition
+from ..drafts.draft import ElectionDraft
 from ..franchise import Franchise, decimals_of
 from ..roll_leaf import roll_leaf
 from ..weight import Weight, joined, split

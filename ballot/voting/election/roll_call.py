@@ -13,8 +13,8 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..counting.heads import is_by_heads
 from ..definitions.definition import Definition
-from ..definitions.draft import ElectionDraft
 from ..definitions.meeting import census, encode_census
+from ..drafts.draft import ElectionDraft
 from ..life_cycle import FROZEN, When
 from ..scheme import is_named_vote
 from ..state import Place, View, put

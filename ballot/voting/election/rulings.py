@@ -5,7 +5,7 @@ gives a ruling no effect where it does not fit. The rules here cannot tell who i
 The leader and the audits hold a ruling against the derived decision too: see `voting/rulings.py`.
 
 An election whose positions are all unopposed or vacant is never opened, and has events of its own. Its first ruling
-fixes the draft. That stays sealed, so only the leader can tell whether a ruling fits: see `contests/checks.py`.
+fixes the draft. That stays sealed, so only the leader can tell whether a ruling fits: see `leader/checks.py`.
 """
 
 from dataclasses import asdict

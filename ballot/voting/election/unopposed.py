@@ -1,6 +1,6 @@
 """A meeting's items that need no vote: the chair declares their officers elected, or drops them.
 
-The names are in a sealed draft, so the leader checks them in `contests/checks.py`. A declaration fixes that draft, as a
+The names are in a sealed draft, so the leader checks them in `leader/checks.py`. A declaration fixes that draft, as a
 first ruling does.
 """
 

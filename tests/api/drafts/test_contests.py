@@ -8,8 +8,10 @@ import pytest
 from ballot.client.api import Refused
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import commands as c
-from ballot.voting.definitions.draft import DraftBody, draft_of, encode_ballot, encode_draft
 from ballot.voting.definitions.question import About, Question
+from ballot.voting.drafts.documents import encode_ballot, encode_draft
+from ballot.voting.drafts.editing import draft_of
+from ballot.voting.drafts.requests import DraftBody
 from ballot.voting.election.nominations import CallForNominations
 from ballot.voting.nominations import CallText, OpenPosition
 from tests.support.api.stored import is_stored

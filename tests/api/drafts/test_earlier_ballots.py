@@ -120,7 +120,7 @@ async def test_a_meeting_in_session_keeps_whom_it_has_declared_even_after_a_late
     chair = await committee.add_vote(meeting, contests=[CHAIR])
     with (  # Version 0.5 let this vote open.
         patch("ballot.http.actions.ballots.require_no_office_holder"),
-        patch("ballot.voting.contests.checks.require_no_office_holder"),
+        patch("ballot.voting.leader.checks.require_no_office_holder"),
     ):
         await chair.open()
     await chair.count({"Di": 7})

@@ -7,7 +7,7 @@ import pytest
 
 from ballot.http.actions import ballots
 from ballot.voting.definitions import exact_half
-from ballot.voting.definitions.draft import with_half_rule
+from ballot.voting.drafts.draft import with_half_rule
 from tests.support.drafting import Committee, contest, question
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]

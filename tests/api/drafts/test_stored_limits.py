@@ -4,12 +4,13 @@ import pytest
 from msgspec.structs import replace
 
 from ballot.voting import nomination_tables as n
-from ballot.voting.contests.copies import Original, new_draft
+from ballot.voting.candidacies.sources import BallotSources, StoredDraft
 from ballot.voting.contests.model import Detail, Nominee
-from ballot.voting.contests.sources import BallotSources, StoredDraft
-from ballot.voting.definitions.draft import DraftChange, amended
 from ballot.voting.definitions.question import About, Question
+from ballot.voting.drafts.editing import amended
+from ballot.voting.drafts.requests import DraftChange
 from ballot.voting.nominations import CallText, OpenPosition
+from ballot.voting.redrafting.copies import Original, new_draft
 from tests.support.contests import EMPTY, ID, decided
 
 ORBIS = {"name": "Firm: Orbis", "candidates": ["Ines", "Jon"], "at_most": 1}

@@ -13,8 +13,9 @@ from ballot.projections.elections.queries import ElectionRow, UserElection
 from ballot.reports.unverified import most_votes
 from ballot.schemes.blind.projections.boards import bucket_bits
 from ballot.schemes.blind.views import names_with
-from ballot.voting.definitions.draft import ElectionDraft, encode_draft
 from ballot.voting.definitions.question import Question
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
 from ballot.voting.election.preparing import PART, Leaves
 from ballot.voting.franchise import Franchise
 from ballot.voting.roll_leaf import roll_leaf

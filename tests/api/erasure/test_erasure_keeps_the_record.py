@@ -18,9 +18,10 @@ from ballot.demo.trustees import take_part
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.mail.transport import Delivery, MailboxMailer
-from ballot.voting import orders, voters_erasure
+from ballot.voting import orders
 from ballot.voting.codes import fingerprint, make_code, voter_key
 from ballot.voting.events import KINDS
+from ballot.voting.leader import voters_erasure
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from tests.support.api.erasure import ask, assert_audit_and_rebuild_pass, ended_meeting, erase, mailed, stored
 from tests.support.api.hall import motion

@@ -7,9 +7,10 @@ import pytest
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.node.operator import OperatorError, record
-from ballot.voting import orders, voters_erasure
-from ballot.voting.agenda import Agenda
+from ballot.voting import orders
 from ballot.voting.commands import WriteAgenda
+from ballot.voting.leader import voters_erasure
+from ballot.voting.meetings.agenda import Agenda
 from ballot.voting.paper import PaperBatch, QuestionCount
 from tests.support.api.erasure import ask, assert_audit_and_rebuild_pass, ended_meeting, erase, stored
 from tests.support.api.hall import motion

@@ -7,8 +7,8 @@ import pytest
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.node.operator import OperatorError, record
-from ballot.voting import voters_erasure
 from ballot.voting.election.erasing_voters import EraseVoters
+from ballot.voting.leader import voters_erasure
 from tests.support.api.accounts import create, script
 from tests.support.api.erasure import ask, stored
 from tests.support.api.erasure import server as server

@@ -8,7 +8,7 @@ import pytest
 from ballot.client.api import Api
 from ballot.client.events import events
 from ballot.ledger.format.base64url import unb64
-from ballot.voting import voters_erasure
+from ballot.voting.leader import voters_erasure
 from tests.support import node
 from tests.support.auditing import run
 from tests.support.coded import in_days

@@ -9,8 +9,9 @@ import pytest
 
 from ballot.client.api import _failure
 from ballot.http.plumbing.problems import Refused, problem_of, refusal_of
-from ballot.voting.definitions.draft import ElectionDraft, encode_draft
 from ballot.voting.definitions.question import DefinitionError, Question
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
 
 ROOT = Path(__file__).parents[3]
 QUESTION = Question("Who?", "plurality", ["Ada", "Bo"], 1)

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from ballot.client.api import Api
 from ballot.http.actions import rounds
 from ballot.ledger.format.base64url import unb64
-from ballot.voting.definitions.draft import without_contests
+from ballot.voting.drafts.draft import without_contests
 from ballot.voting.seating.decision_types import Ruling
 from tests.support import node
 from tests.support.coded import in_days

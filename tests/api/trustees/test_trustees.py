@@ -20,8 +20,10 @@ from ballot.schemes.blind.projections.trustees import KeyProgress, with_key
 from ballot.schemes.blind.voting.definition import ListedTrustee, Registrar, with_keys
 from ballot.schemes.blind.voting.trustee import release_message
 from ballot.voting.definitions.definition import Roll, decode_definition, encode_definition
-from ballot.voting.definitions.draft import DraftBody, DraftChange, ElectionDraft, amended, draft_of
 from ballot.voting.definitions.question import Question
+from ballot.voting.drafts.draft import ElectionDraft
+from ballot.voting.drafts.editing import amended, draft_of
+from ballot.voting.drafts.requests import DraftBody, DraftChange
 from ballot.voting.election.preparing import common_part
 from tests.support.services import StubLedger, make_deps, refuses
 from tests.world.keys import factors_of, node_key, trustee_key

@@ -14,7 +14,7 @@ from ballot.host.config import Belongings, HostConfig, HostError, HostFolder
 from ballot.host.restore import restore
 from ballot.host.retention import DAYS_KEPT, NEWEST_KEPT, BackupRecord, ElectionSteps, is_due, outdated, records_in
 from ballot.projections.scheme import may_go_on
-from ballot.voting.definitions.draft import ElectionDraft
+from ballot.voting.drafts.draft import ElectionDraft
 from tests.support.hosting import store_backup
 
 NOW = datetime(2027, 3, 1, tzinfo=UTC)

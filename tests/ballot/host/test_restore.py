@@ -9,7 +9,7 @@ from msgspec.structs import asdict, replace
 
 from ballot.host import restore
 from ballot.voting import tables as t
-from ballot.voting.definitions.draft import decode_draft
+from ballot.voting.drafts.documents import decode_draft
 from tests.world.coded import KEY
 from tests.world.life import Ledger, Life, accepted
 

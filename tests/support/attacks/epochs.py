@@ -11,7 +11,7 @@ from msgspec import UNSET
 from ballot.replay.export.records import Record
 from ballot.schemes.blind.voting.definition import BlindDefinition
 from ballot.voting.choice import encode_choice
-from ballot.voting.definitions.draft import Epochs
+from ballot.voting.definitions.epochs import Epochs
 from tests.support.attacks.base import Attack, Drafts, Make, amended, by_name, insert, recounted, sealed_oddly
 from tests.support.attacks.voters import event
 from tests.world.election import ANSWERS, ELECTION, ORGANISER, VOTERS, ElectionLog, Voter, make_body

@@ -19,7 +19,8 @@ from ballot.voting.counting.stability import could_change
 from ballot.voting.counting.words import conditions
 from ballot.voting.definitions.decision_rules import has_rules_of_version_6
 from ballot.voting.definitions.definition import DefinitionError, Question, Roll, check_questions
-from ballot.voting.definitions.draft import ElectionDraft, common_definition, encode_draft
+from ballot.voting.drafts.documents import common_definition, encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
 from ballot.voting.election.preparing import check_voters
 from ballot.voting.franchise import Franchise
 from ballot.voting.merging import merges

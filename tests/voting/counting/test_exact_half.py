@@ -5,12 +5,14 @@ from itertools import product
 import pytest
 from msgspec.structs import replace
 
-from ballot.voting.contests.from_questions import contest_of
 from ballot.voting.counting import NO_SEED, Tally
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.definitions.definition import Roll
-from ballot.voting.definitions.draft import DraftBody, DraftChange, amended, common_definition, draft_of
 from ballot.voting.definitions.entering import as_defined
+from ballot.voting.drafts.documents import common_definition
+from ballot.voting.drafts.editing import amended, draft_of
+from ballot.voting.drafts.questions.from_questions import contest_of
+from ballot.voting.drafts.requests import DraftBody, DraftChange
 from tests.support.both_audits import report as report
 from tests.support.statements import page_sentences, record_of, sentences
 from tests.world.rounds import Rounds, members, motion

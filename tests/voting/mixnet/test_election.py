@@ -13,7 +13,9 @@ from ballot.voting.cryptography.ed25519 import SigningKey
 from ballot.voting.decide import decide
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import DefinitionError, Question
-from ballot.voting.definitions.draft import ElectionDraft, Epochs, encode_draft
+from ballot.voting.definitions.epochs import Epochs
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
 from ballot.voting.election.giving_up import PATIENCE_US
 from ballot.voting.rules import asks, check
 from tests.support.attacks.mixnet import FORGERIES, MIXNET_ATTACKS, before_forgery, counted_with_a_forgery, forged_steps

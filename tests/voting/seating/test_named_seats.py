@@ -8,8 +8,10 @@ from ballot.reports.wording import worded
 from ballot.voting.contests.model import DraftCandidate, DraftContest, NominationTerms
 from ballot.voting.definitions.decision_rules import has_rules_of_version_6
 from ballot.voting.definitions.definition import check_questions
-from ballot.voting.definitions.draft import contests_of, encode_draft, without_contests
 from ballot.voting.definitions.question import DefinitionError, Question
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.draft import without_contests
+from ballot.voting.drafts.questions.as_contests import contests_of
 from ballot.voting.further_rounds.second_round import next_question
 from ballot.voting.seating.decision_types import LaterRound
 from ballot.voting.seating.editions import CURRENT

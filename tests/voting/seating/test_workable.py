@@ -3,10 +3,12 @@
 import pytest
 from msgspec.structs import replace
 
-from ballot.voting.contests.from_questions import contest_of
 from ballot.voting.definitions.definition import check_questions, decode_definition, encode_definition
-from ballot.voting.definitions.draft import DraftBody, DraftChange, ElectionDraft, amended, draft_of
 from ballot.voting.definitions.question import DefinitionError, Question
+from ballot.voting.drafts.draft import ElectionDraft
+from ballot.voting.drafts.editing import amended, draft_of
+from ballot.voting.drafts.questions.from_questions import contest_of
+from ballot.voting.drafts.requests import DraftBody, DraftChange
 from tests.support.decisions import limit
 from tests.world.life import Ledger, Life
 from tests.world.log import refused

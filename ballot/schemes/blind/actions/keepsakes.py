@@ -15,7 +15,7 @@ from ....ledger.format.base64url import b64, unb64
 from ....projections.elections import queries
 from ....projections.roll.electors import Elector
 from ....projections.roll.personal_links import link_user
-from ....voting.definitions.draft import decode_draft
+from ....voting.drafts.documents import decode_draft
 
 MOST_BYTES = 16 * 1024
 LASTS_S = 60 * 86_400

@@ -11,8 +11,8 @@ from ....http.services import Services
 from ....projections.elections.trustees import TrusteeRow
 from ....projections.elections.trustees import of as trustees_of
 from ....voting.definitions.definition import CommonDefinition, Definition
-from ....voting.definitions.draft import ElectionDraft
 from ....voting.definitions.looks import check_looks
+from ....voting.drafts.draft import ElectionDraft
 from ....voting.franchise import Franchise, decimals_of
 from ....voting.weight import in_units
 from ..projections import node_keys, registrar_keys

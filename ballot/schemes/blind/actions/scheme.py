@@ -6,8 +6,8 @@ from ....http.services import Services
 from ....projections.elections.queries import ElectionRow
 from ....projections.elections.trustees import TrusteeRow
 from ....projections.elections.trustees import of as trustees_of
-from ....voting.definitions.draft import ElectionDraft
 from ....voting.definitions.looks import check_looks
+from ....voting.drafts.draft import ElectionDraft
 from ....voting.life_cycle import PUBLISHED
 from ..voting.lost_keys import LoseTrusteeKey
 from .keepsakes import kept_under

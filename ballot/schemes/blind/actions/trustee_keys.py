@@ -18,7 +18,7 @@ from ....ledger.format.proof import ProofError, verify_consistency
 from ....projections.elections import queries
 from ....projections.elections import trustees as rows
 from ....voting.cryptography.keycheck import WeakKey, check_long_lived_key
-from ....voting.definitions.draft import decode_draft
+from ....voting.drafts.documents import decode_draft
 from ....voting.known_keys import key_hash
 from ..voting.release import ReleaseTrusteeKey
 from ..voting.trustee import PRIME_BYTES, enrolment_message, key_problem, product, release_message

@@ -17,7 +17,7 @@ from ....ledger.format.base64url import b64, unb64
 from ....voting.codes import request_message
 from ....voting.counting import Choice
 from ....voting.definitions.definition import Definition
-from ....voting.definitions.draft import MINUTE_US
+from ....voting.drafts.requests import MINUTE_US
 from ....voting.known_keys import key_hash
 from ..voting.casting import CredentialIssued
 from ..voting.definition import as_blind, is_numbered

@@ -13,10 +13,11 @@ from ....voting.definitions.definition import (
     check_trustee_name,
     longest_answer,
 )
-from ....voting.definitions.draft import LEAST_EPOCH_BALLOTS, LEAST_EPOCH_US, ElectionDraft, Epochs
+from ....voting.definitions.epochs import LEAST_EPOCH_BALLOTS, LEAST_EPOCH_US, Epochs
 from ....voting.definitions.question import DefinitionError as DefinitionError
 from ....voting.definitions.question import Question as Question
 from ....voting.franchise import MAX_WEIGHT_CLASSES
+from ....voting.scheme import DraftSettings
 
 MAX_TRUSTEES = 255  # shares are points of GF(2^8), and 0 is the secret's
 MODULUS_BYTES = 384  # RSA-3072
@@ -81,7 +82,7 @@ def as_blind(definition: Definition) -> BlindDefinition:
 
 def with_keys(
     common: CommonDefinition,
-    draft: ElectionDraft,
+    draft: DraftSettings,
     k: int,
     trustees: Sequence[ListedTrustee],
     registrars: Sequence[Registrar],

@@ -8,12 +8,11 @@ from ....ledger.format.entry import SALT_BYTES, private_digest
 from ....ledger.format.frame import parse_frame
 from ....ledger.format.receipt import Receipt
 from ....voting.definitions.definition import CommonDefinition
-from ....voting.definitions.draft import ElectionDraft
 from ....voting.election.book import also_reads
 from ....voting.election.count import PublishTally, TallyPublished
 from ....voting.election.erasing import PrivateErased
 from ....voting.election.giving_up import ElectionGivenUp, GiveUp
-from ....voting.scheme import Scheme
+from ....voting.scheme import DraftSettings, Scheme
 from . import casting, opening, release, trustee_keys  # noqa: F401 Importing a topic writes it into the book.
 from .board import require_confirmed_board, verdict_rows
 from .definition import MODULUS_BYTES, BlindDefinition, ListedTrustee, Registrar, check_blind_fields, with_keys
@@ -38,7 +37,7 @@ class BlindScheme(Scheme[BlindDefinition]):
     require_countable = staticmethod(require_confirmed_board)
     require_uncountable = staticmethod(require_too_few_keys)
 
-    def example(self, draft: ElectionDraft, common: CommonDefinition) -> BlindDefinition:
+    def example(self, draft: DraftSettings, common: CommonDefinition) -> BlindDefinition:
         trustee, registrar = ListedTrustee("nobody", "00" * MODULUS_BYTES), Registrar(1, "11" * MODULUS_BYTES)
         return with_keys(common, draft, 1, [trustee], [registrar])
 

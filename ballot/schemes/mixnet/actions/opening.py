@@ -10,8 +10,8 @@ from ....http.services import Services
 from ....http.signin.permissions import known_election
 from ....projections.elections.trustees import of as trustees_of
 from ....voting.definitions.definition import CommonDefinition, Definition
-from ....voting.definitions.draft import ElectionDraft
 from ....voting.definitions.looks import check_looks
+from ....voting.drafts.draft import ElectionDraft
 from ....voting.franchise import Franchise
 from ..projections.progress import MixProgress, attempt_of, progress_of
 from ..voting.ceremony import is_threshold

@@ -6,7 +6,7 @@ from ....projections.db.rows import Connection
 from ....projections.elections import queries
 from ....projections.elections.queries import ElectionRow
 from ....projections.elections.trustees import TrusteeRow
-from ....voting.definitions.draft import ElectionDraft
+from ....voting.drafts.draft import ElectionDraft
 from ..projections.calls import LETTERS
 from ..projections.progress import progress_of, scope_for
 from .opening import prepare_mixnet_keys, usable_key

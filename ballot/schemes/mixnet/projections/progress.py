@@ -6,7 +6,7 @@ from typing import Literal
 from ....projections.db.rows import Connection, select
 from ....projections.elections import queries
 from ....projections.elections.queries import ElectionRow
-from ....voting.definitions.draft import ElectionDraft
+from ....voting.drafts.draft import ElectionDraft
 from ....voting.life_cycle import CANCELLED, CLOSED, PUBLISHED, RUNNING, TALLIED
 from ..voting.ceremony import ENROLMENT_BYTES
 from ..voting.key_making import KeyAttempt, attempt_rows, current_attempt

@@ -8,7 +8,7 @@ from ....projections.db.rows import Connection, column, select
 from ....projections.elections.queries import ElectionRow
 from ....projections.jobs.duty import DueElection, Duty
 from ....projections.scheme import CallsToTrustees, NodeScheme
-from ....voting.definitions.draft import ElectionDraft
+from ....voting.drafts.draft import ElectionDraft
 from ....voting.events import ElectionOpened, PrivateErased
 from ....voting.life_cycle import Status
 from ..voting.ending import CancelInterrupted

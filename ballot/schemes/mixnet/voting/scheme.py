@@ -4,14 +4,13 @@ from ....ledger.format.entry import Entry, parse
 from ....ledger.format.receipt import Receipt
 from ....voting import tables as t
 from ....voting.definitions.definition import CommonDefinition, decode_definition
-from ....voting.definitions.draft import ElectionDraft
 from ....voting.definitions.question import DefinitionError
 from ....voting.election.book import Changes, Violation, also_reads
 from ....voting.election.count import PublishTally, TallyPublished
 from ....voting.election.erasing import require_counted
 from ....voting.election.giving_up import ElectionGivenUp, GiveUp
 from ....voting.franchise import Franchise
-from ....voting.scheme import Scheme
+from ....voting.scheme import DraftSettings, Scheme
 from ....voting.state import Place, View, put
 from ....voting.trustee import threshold
 from . import casting, counting, enrolling  # noqa: F401 Importing a topic writes it into the book.
@@ -49,7 +48,7 @@ class MixnetScheme(Scheme[MixnetDefinition]):
     check_definition = staticmethod(check_mixnet_fields)
     require_uncountable = staticmethod(require_too_few_shares)
 
-    def example(self, draft: ElectionDraft, common: CommonDefinition) -> MixnetDefinition:
+    def example(self, draft: DraftSettings, common: CommonDefinition) -> MixnetDefinition:
         if draft.epochs:
             raise DefinitionError("the mix-net has no epochs: each encrypted ballot is public as soon as it is cast")
         ceremony = Ceremony(bytes(16), 1, 1, ["nobody"], [bytes(ENROLMENT_BYTES)])

@@ -5,7 +5,7 @@ from ....http.plumbing.problems import Refused
 from ....http.services import Services
 from ....projections.elections.trustees import of as trustees_of
 from ....voting.definitions.definition import CommonDefinition, Definition
-from ....voting.definitions.draft import ElectionDraft
+from ....voting.drafts.draft import ElectionDraft
 from ....voting.franchise import Franchise
 from ..voting.definition import with_classes
 from ..voting.scheme import NO_TRUSTEES

@@ -6,14 +6,13 @@ from ....ledger.format.entry import parse
 from ....ledger.format.receipt import Receipt
 from ....voting import tables as t
 from ....voting.definitions.definition import CommonDefinition
-from ....voting.definitions.draft import ElectionDraft
 from ....voting.definitions.question import DefinitionError
 from ....voting.election.book import Violation, also_reads, election_of
 from ....voting.election.erasing import require_counted
 from ....voting.election.giving_up import ElectionGivenUp, GiveUp, require_trustees_overdue
 from ....voting.franchise import MAX_WEIGHT_CLASSES, Franchise
 from ....voting.life_cycle import Status
-from ....voting.scheme import GivingUp, Scheme
+from ....voting.scheme import DraftSettings, GivingUp, Scheme
 from ....voting.state import View
 from . import casting, publishing  # noqa: F401 Importing a topic writes it into the book.
 from .definition import OpenDefinition, with_classes
@@ -28,7 +27,7 @@ class OpenScheme(Scheme[OpenDefinition]):
     enrols_in_each_election = False
     require_erasable = staticmethod(require_counted)
 
-    def example(self, draft: ElectionDraft, common: CommonDefinition) -> OpenDefinition:
+    def example(self, draft: DraftSettings, common: CommonDefinition) -> OpenDefinition:
         if draft.epochs:
             raise DefinitionError("a named vote has no epochs: its ballots are published after the close")
         return with_classes(common, [Franchise(1)])

@@ -1,0 +1,165 @@
+"""What the rules of a draft will do: who stands for several offices, who shares each limit, and what is in doubt."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from difflib import get_close_matches
+from itertools import combinations
+
+from msgspec import UNSET, Struct
+
+from ..contests.ballot import DraftCandidacy, derive_ballot, is_given_by_server, people_of, stated_person, with_nominees
+from ..contests.model import DraftContest, Nominations, QuestionIds
+from ..contests.names import near_keys, same_key
+from ..counting.seat_rules import SeatLimit
+from ..definitions.question import Question
+from ..definitions.unopposed import Unopposed, Vacancy
+from .draft import ElectionDraft
+from .questions.as_contests import contests_of
+
+
+class Mention(Struct, frozen=True):
+    """Where a name or an answer is written. `title` is the contest's. A sitting member's answer has no `candidate`."""
+
+    election: str
+    contest: str
+    title: str
+    candidate: str
+    text: str
+
+
+class ReviewedLimit(Struct, frozen=True):
+    """`restricts`: whether it can keep anybody from a seat."""
+
+    contest: str
+    title: str
+    name: str
+    at_most: int | None
+    at_least: int | None
+    candidates: list[str]
+    restricts: bool
+
+
+class NearMatch(Struct, frozen=True):
+    """Two texts that count as different, but may mean the same: answers to this `detail`, or else names."""
+
+    detail: str | None
+    mentions: list[Mention]
+
+
+class Review(Struct, frozen=True):
+    """The ballot that would open. `people` has those who stand for several offices, also in a meeting's other votes."""
+
+    questions: list[Question]
+    question_ids: list[QuestionIds]
+    unopposed: list[Unopposed]
+    vacancies: list[Vacancy]
+    one_office: bool
+    people: list[list[Mention]]
+    limits: list[ReviewedLimit]
+    near_matches: list[NearMatch]
+
+
+def review_of(
+    election: str, draft: ElectionDraft, nominations: Nominations, other_votes: Mapping[str, Sequence[DraftCandidacy]]
+) -> Review:
+    """`other_votes` are those of a meeting with one office each, by their ids."""
+    contests = contests_of(draft)
+    whole = [with_nominees(contest, nominations.accepted(contest)) for contest in contests]
+    candidacies = derive_ballot(contests, nominations).candidacies
+    elsewhere = {
+        _mention(vote, candidacy): stated_person(candidacy.candidate)
+        for vote, standing in other_votes.items()
+        for candidacy in standing
+    }
+    people = []
+    for person in people_of(candidacies):
+        names = {candidacy.candidate.name for candidacy in person}
+        mentions = [_mention(election, candidacy) for candidacy in person]
+        people.append(mentions + [mention for mention in elsewhere if mention.text in names])
+    doubts = list(_near_names(election, candidacies, people, elsewhere)) if draft.one_office else []
+    return Review(
+        questions=draft.questions,
+        question_ids=draft.question_ids or [],
+        unopposed=draft.unopposed or [],
+        vacancies=draft.vacancies or [],
+        one_office=bool(draft.one_office),
+        people=[person for person in people if len(person) > 1],
+        limits=[limit for contest in whole for limit in _limits(contest)],
+        near_matches=doubts + [match for contest in whole for match in _near_answers(election, contest)],
+    )
+
+
+def _mention(election: str, candidacy: DraftCandidacy) -> Mention:
+    contest = candidacy.contest
+    return Mention(election, contest.id, contest.title, candidacy.candidate.id, candidacy.candidate.name)
+
+
+def _limits(contest: DraftContest) -> Iterator[ReviewedLimit]:
+    names = {candidate.id: candidate.name for candidate in contest.candidates if contest.is_person(candidate)}
+    answered = {key for candidate in contest.candidates for key, answer in candidate.details.items() if answer}
+    caps = [detail for detail in contest.terms.details if detail.at_most and detail.key not in answered]
+    unanswered = [SeatLimit(detail.label, [], at_most=detail.at_most) for detail in caps]
+    for limit in (*contest.limits, *unanswered):
+        members = [name for key, name in names.items() if key in limit.candidates]
+        at_most = None if limit.at_most is UNSET else limit.at_most
+        reserved = min(limit.at_least or 0, len(members)) if limit.unfilled else limit.at_least or 0
+        bars_members = at_most is not None and at_most < min(len(members), contest.seats)
+        bars_others = reserved > 0 and len(names) - len(members) > contest.seats - reserved
+        restricts = bars_members or bars_others
+        yield ReviewedLimit(contest.id, contest.title, limit.name, at_most, limit.at_least or None, members, restricts)
+
+
+def _near_pairs(mentions: Iterable[Mention]) -> list[tuple[Mention, Mention]]:
+    groups = defaultdict[str, list[Mention]](list)
+    for mention in mentions:
+        for key in sorted(near_keys(mention.text)):
+            groups[key].append(mention)
+    return list(dict.fromkeys(pair for group in groups.values() for pair in combinations(group, 2)))
+
+
+def _is_variant(name: str, other: str) -> bool:
+    """Whether one only adds words to the other, or differs in a letter or two."""
+    fewer, more = sorted((set(same_key(text).split()) for text in (name, other)), key=len)
+    return fewer <= more or bool(get_close_matches(same_key(name), [same_key(other)], cutoff=0.85))
+
+
+def _near_names(
+    election: str,
+    candidacies: Sequence[DraftCandidacy],
+    people: Sequence[list[Mention]],
+    elsewhere: Mapping[Mention, str],
+) -> Iterator[NearMatch]:
+    """Rivals are different people, and so are two for whom somebody has stated different persons.
+
+    `elsewhere` has the names in a meeting's other votes, each with its stated `person`, if any.
+    """
+    person_at = {mention: number for number, person in enumerate(people) for mention in person}
+    stated = {
+        _mention(election, candidacy): candidacy.candidate.person
+        for candidacy in candidacies
+        if candidacy.candidate.person and not is_given_by_server(candidacy.candidate.person)
+    }
+    stated |= {mention: person for mention, person in elsewhere.items() if person}
+    asked = set()
+    here = [_mention(election, candidacy) for candidacy in candidacies]
+    # No id links a meeting's votes, so a name that was corrected in only one of them is asked about too.
+    unmatched = [mention for mention in elsewhere if mention not in person_at]
+    respelled = [(first, second) for first in here for second in unmatched if _is_variant(first.text, second.text)]
+    for first, second in (*_near_pairs([*here, *elsewhere]), *respelled):
+        are_rivals = (first.election, first.contest) == (second.election, second.contest)
+        are_told_apart = first in stated and second in stated and stated[first] != stated[second]
+        is_known = are_rivals or are_told_apart or person_at.get(first) == person_at.get(second)
+        texts = frozenset((first.text, second.text))
+        if first.election == election and not is_known and texts not in asked:
+            asked.add(texts)
+            yield NearMatch(None, [first, second])
+
+
+def _near_answers(election: str, contest: DraftContest) -> Iterator[NearMatch]:
+    for detail in (detail for detail in contest.terms.details if detail.at_most):
+        answers = [(candidate.id, candidate.details.get(detail.key, "")) for candidate in contest.candidates]
+        distinct: dict[str, Mention] = {}
+        for candidate, text in (*answers, *(("", text) for text in detail.sitting)):
+            if text:
+                distinct.setdefault(same_key(text), Mention(election, contest.id, contest.title, candidate, text))
+        yield from (NearMatch(detail.key, list(pair)) for pair in _near_pairs(distinct.values()))
