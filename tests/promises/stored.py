@@ -5,7 +5,8 @@ voted, `holder` has a credential, and `late` has not begun. A meeting is running
 `late`: its first vote is counted, its second is open, and its third waits. An election with voting codes is open: its
 first member has voted, and the code of its second was replaced. Of two mix-net elections, one is open and the other
 half counted. A named vote with an attachment and personal links is open. A separate host with one counted election and
-one draft has made a backup. Nothing in the file is a secret of anybody.
+one draft has made a backup. Since format 8, that host also has two open elections, in one of which everybody has voted,
+and the node has those of `stored_directions.py` and `stored_lists.py`. Nothing in the file is a secret of anybody.
 """
 
 import asyncio
@@ -31,6 +32,9 @@ from ballot.local.cluster import Cluster
 from ballot.schemes.blind.commands.trustee_key import make_key
 from ballot.schemes.mixnet.client.key_file import make_trustee_file
 from ballot.schemes.mixnet.client.trustee import MixTrustee
+from tests.promises.stored_directions import hold_directed_meeting
+from tests.promises.stored_lists import open_list_election
+from tests.support.club import VOTERS as CLUB_VOTERS
 from tests.support.club import sitting
 from tests.support.hosting import backup_key, outside_world
 from tests.support.links import mailed_link
@@ -156,6 +160,10 @@ async def back_up_a_host(folder):
             await club.vote("ada@example.org", counted := await club.open("counted"))
             await club.count(counted)
             await club.organiser.draft("draft", [FRUIT])
+            await club.vote("ada@example.org", await club.open("one voted"))
+            all_voted = await club.open("all voted")
+            for option, address in enumerate(CLUB_VOTERS):
+                await club.cast(await club.crowd.voter(address, 0), all_voted, [[option]])
         shutil.copyfile(machine.ballot_host("backup").strip(), folder / "backup")
         (folder / "backup.key").write_text(backup_key(machine.output.read_text()))
 
@@ -185,6 +193,7 @@ async def hold(town, folder):
     await organiser.upload_roll(made["draft"], [one.email for one in accounts])
     made |= await hold_meeting(town, accounts) | await hold_with_codes(town, folder)
     made |= await hold_mixnets(town, folder, accounts) | await hold_named_vote(town, folder, accounts)
+    made |= await hold_directed_meeting(town, accounts) | await open_list_election(town, early.account)
     (folder / "elections.json").write_text(json.dumps({title: b64(one) for title, one in made.items()}))
 
 

@@ -12,7 +12,7 @@ from ballot.projections.engine.rebuild import rebuild
 from ballot.projections.engine.upkeep import prepare_tables
 from ballot.voting.state import Scope
 from ballot.voting.tables import TABLES
-from tests.promises.test_stored import KEPT, format_of
+from tests.promises.archives import FORMATS, archive_name
 from tests.support.postgres import postgres_tool
 from tests.support.views import connect, rows
 
@@ -29,7 +29,7 @@ async def tables_at_start(dsn, vault):
     return {name: {key: row | {"at": 0} for key, row in table.items()} for name, table in found.items()}
 
 
-@pytest.mark.parametrize("file", KEPT, ids=format_of)
+@pytest.mark.parametrize("file", FORMATS, ids=archive_name)
 async def test_it_has_the_same_rows_afterwards(superuser, dsn, file, caplog):
     with tarfile.open(file) as archive:
         dump, key = (archive.extractfile(f"./{name}").read() for name in ("database", "cluster/keys/shared/data_key"))

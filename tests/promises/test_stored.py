@@ -1,86 +1,33 @@
 """Stored data opens, whole: this version takes over what `stored.py` kept of each format, and ends its elections."""
 
 import json
-import tarfile
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
 
 from ballot.cli import main
-from ballot.client.account import Account
-from ballot.client.api import Api
 from ballot.client.board import names
 from ballot.client.code_file import read_code_file
 from ballot.client.code_keeper import CodeKeeper
 from ballot.client.organiser import Organiser
 from ballot.client.trustee import Trustee
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.local.cluster import Cluster
-from ballot.local.embedded import EmbeddedPostgres
 from ballot.schemes.blind.commands.trustee_key import read_key
 from ballot.schemes.mixnet.client.key_file import read_trustee_file
 from ballot.schemes.mixnet.client.trustee import MixTrustee
+from tests.promises.archives import FORMATS, archive_name
 from tests.promises.stored import PDF, VOTERS, vote_for_all, vote_with_code, voter_with
+from tests.promises.upgraded_directions import end_directed_meeting
+from tests.promises.upgraded_lists import end_list_election
 from tests.support.club import sitting
-from tests.support.hosting import needs_partners, outside_world
+from tests.support.hosting import needs_partners
 from tests.support.links import link_login
 from tests.support.mix_town import count_mixnet
-from tests.support.postgres import postgres_tool
-from tests.support.shortcuts import shortcuts
-from tests.support.town import PASSWORD, Town, refusal
+from tests.support.town import PASSWORD, refusal
 from tests.support.waiting import PATIENCE_S
 
-KEPT = sorted((Path(__file__).parents[1] / "data" / "stored").glob("*.tar.xz"))
-
-
-def format_of(file):
-    return file.name.partition(".")[0]
-
-
-since_format_3 = pytest.mark.parametrize("kept", KEPT[2:], ids=format_of, indirect=True)
-
-
-@pytest.fixture(params=KEPT, ids=format_of)
-def kept(request, tmp_path):
-    with tarfile.open(request.param) as archive:
-        archive.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12's Python has none.
-        archive.extractall(tmp_path)
-    return tmp_path
-
-
-class TakenOver(Town):
-    """Its organiser has an account and the role already."""
-
-    async def account(self, email):
-        account = Account(Api(self.line), email, PASSWORD, self.postbox.code)
-        await account.login()
-        return account
-
-    async def _organiser(self):
-        return await self.account("organiser@example.org")
-
-
-@pytest.fixture
-def old_town(kept):
-    town = TakenOver(Cluster.temporary(nodes=1, settings=shortcuts()))
-    try:
-        folder = town.cluster.folder
-        for part in (kept / "cluster").iterdir():
-            part.rename(folder / part.name)
-        (folder / "node1").chmod(0o711)
-        server = EmbeddedPostgres(folder / "node1" / "postgres")
-        server.start()
-        try:
-            postgres_tool(
-                "pg_restore", server.dsn, "--no-owner", "--exit-on-error", feed=(kept / "database").read_bytes()
-            )
-        finally:
-            server.stop()
-        town.start()
-        yield town
-    finally:
-        town.stop()
+formats_3_to_7 = pytest.mark.parametrize("kept", FORMATS[2:7], ids=archive_name, indirect=True)
+since_format_8 = pytest.mark.parametrize("kept", FORMATS[7:], ids=archive_name, indirect=True)
 
 
 def test_the_export_passes_and_has_the_ballots_of_the_receipts(kept):
@@ -126,6 +73,9 @@ async def test_database_wallets_and_key_files_serve_to_end_the_elections(old_tow
     if "half counted" in made:
         await end_the_mixnets(town, kept, made, holder.account)
         await end_the_named_vote(town, kept, made["named"])
+    if "directed meeting" in made:
+        await end_directed_meeting(town, made, holder.account)
+        await end_list_election(town, made["lists"], holder.account, late.account)
     report = await town.audit()
     assert report.passed, report.findings
     for audited in report.elections:  # The corrections of earlier entries are found for the API too.
@@ -193,17 +143,47 @@ async def end_the_named_vote(town, kept, election):
     assert len(await town.organiser.named_votes(election)) == 2
 
 
+def restored_host(kept, outside):
+    """Restores the backup on a new machine, and returns that machine once it runs."""
+    machine = outside.machine("new")
+    machine.ballot_host("restore", str(kept / "backup"), typed=f"{(kept / 'backup.key').read_text()}\ny\n")
+    machine.run("--behind-proxy", str(outside.port()), *outside.options)
+    return machine
+
+
 @pytest.mark.cluster
 @needs_partners
-@since_format_3
-async def test_the_backup_of_a_host_is_restored(kept):
-    with outside_world() as outside:
-        outside.take_shortcuts()
-        machine = outside.machine("new")
-        machine.ballot_host("restore", str(kept / "backup"), typed=f"{(kept / 'backup.key').read_text()}\ny\n")
-        machine.run("--behind-proxy", str(outside.port()), *outside.options)
-        async with sitting(outside, machine) as club:
-            elections = (await club.admin.ask("GET", "/api/elections?role=organiser")).json()["elections"]
-            found = {election["title"]: (election["status"], election["cast"]) for election in elections}
-            assert found == {"counted": ("tallied", 1), "draft": ("draft", 0)}
-            await club.audit()
+@formats_3_to_7
+async def test_the_backup_of_a_host_is_restored(kept, outside):
+    async with sitting(outside, restored_host(kept, outside)) as club:
+        elections = (await club.admin.ask("GET", "/api/elections?role=organiser")).json()["elections"]
+        found = {election["title"]: (election["status"], election["cast"]) for election in elections}
+        assert found == {"counted": ("tallied", 1), "draft": ("draft", 0)}
+        await club.audit()
+
+
+@pytest.mark.cluster
+@needs_partners
+@since_format_8
+async def test_an_open_election_in_a_backup_goes_on_if_all_have_voted_and_is_otherwise_held_again(kept, outside):
+    async with sitting(outside, restored_host(kept, outside)) as club:
+        listing = (await club.admin.ask("GET", "/api/elections?role=organiser")).json()["elections"]
+        elections = {(election["title"], election["status"]): election for election in listing}
+        assert {key: election["cast"] for key, election in elections.items()} == {
+            ("counted", "tallied"): 1,
+            ("draft", "draft"): 0,
+            ("all voted", "open"): 3,
+            ("one voted", "cancelled"): 1,
+            ("one voted", "draft"): 0,
+        }
+        all_voted = unb64(elections["all voted", "open"]["id"])
+        await club.count(all_voted)
+        assert votes_in(await club.organiser.results(all_voted)) == {"0": 1, "1": 1, "2": 2}
+
+        copy = unb64(elections["one voted", "draft"]["id"])
+        await club.organiser.open(copy)
+        for address in ("ada@example.org", "cy@example.org"):
+            await club.vote(address, copy)
+        await club.count(copy)
+        assert votes_in(await club.organiser.results(copy)) == {"0": 3, "1": 0, "2": 0}
+        await club.audit()

@@ -2,15 +2,11 @@
 
 import pytest
 
-from tests.promises import test_stored, test_stored_host
+from tests.promises.archives import FORMATS, HOSTS, archive_name, unpack_host
 from tests.support.club import sitting
 from tests.support.hosting import needs_partners
 
 pytestmark = pytest.mark.cluster
-
-kept = test_stored.kept
-old_town = test_stored.old_town
-outside = test_stored_host.outside
 
 BALLOT = ("questions", "unopposed", "one_office", "contests")
 
@@ -28,15 +24,15 @@ async def write_drafts_back(api):
                 assert after[part] == before[part], (before["title"], form, part)
 
 
-@pytest.mark.parametrize("kept", test_stored.KEPT[:4], ids=test_stored.format_of, indirect=True)
+@pytest.mark.parametrize("kept", FORMATS[:4], ids=archive_name, indirect=True)
 async def test_the_drafts_from_before_nominations_can_be_written_back(old_town):
     await write_drafts_back(old_town.organiser_account.api)
 
 
 @needs_partners
-@pytest.mark.parametrize("file", test_stored_host.KEPT[2:], ids=lambda file: file.name.removesuffix(".tar.xz"))
+@pytest.mark.parametrize("file", HOSTS[2:], ids=archive_name)
 async def test_the_drafts_of_a_host_can_be_written_back(file, outside):
-    machine = test_stored_host.unpack(file, outside)
+    machine = unpack_host(file, outside)
     machine.run()
     async with sitting(outside, machine) as club:
         await write_drafts_back(club.admin)

@@ -2,9 +2,6 @@
 
 import asyncio
 import json
-import subprocess
-import tarfile
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -14,48 +11,23 @@ from ballot.cli import main
 from ballot.host import changeover
 from ballot.host.backup import open_backup
 from ballot.host.retention import records_in
-from ballot.host.servers import host_servers
 from ballot.ledger.format.base64url import unb64
+from tests.promises.archives import HOSTS, archive_name, unpack_host
 from tests.promises.upgraded_contests import CORRECTED, end_contests
 from tests.promises.upgraded_corrections import end_corrections
 from tests.promises.upgraded_session import end_session
 from tests.support.club import VOTERS, sitting
-from tests.support.hosting import needs_partners, outside_world, wait_until
+from tests.support.hosting import needs_partners, wait_until
 from tests.support.town import refusal
 
-KEPT = sorted((Path(__file__).parents[1] / "data" / "hosts").glob("*.tar.xz"))
 ADA, BOB, _ = VOTERS
 
 pytestmark = [pytest.mark.cluster, needs_partners]
 
 
-@pytest.fixture
-def outside():
-    with outside_world() as world:
-        world.take_shortcuts()
-        yield world
-
-
-def unpack(file, outside):
-    """The host as it was, but with this machine's PostgreSQL, and with the ports of this test."""
-    kept = outside.folder
-    with tarfile.open(file) as archive:
-        archive.extraction_filter = getattr(tarfile, "tar_filter", None)  # Debian 12's Python has none.
-        archive.extractall(kept, [member for member in archive if member.name != "."])
-    machine = outside.machine("host")
-    subprocess.run(["chmod", "-R", "go-rwx", *machine.folder.path.iterdir()], check=True)
-    settings = machine.folder.path / "host.json"
-    here = {"smtp": outside.smtp, "name_server": outside.name_server, "behind_proxy": outside.port()}
-    settings.write_text(json.dumps(json.loads(settings.read_text()) | here))
-    with host_servers(machine.folder, machine.folder.config()) as servers:
-        restore = [servers.postgres.programs / "pg_restore", "--single-transaction", "--no-owner"]
-        subprocess.run([*restore, f"--dbname={servers.postgres.dsn}", kept / "database"], check=True)
-    return machine
-
-
-@pytest.mark.parametrize("file", KEPT, ids=lambda file: file.name.removesuffix(".tar.xz"))
+@pytest.mark.parametrize("file", HOSTS, ids=archive_name)
 async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
-    machine = unpack(file, outside)
+    machine = unpack_host(file, outside)
     folder, key = machine.folder, (outside.folder / "backup.key").read_text()
     elections = {title: unb64(id) for title, id in json.loads((outside.folder / "elections.json").read_text()).items()}
     [old_backup] = records_in(folder.own_backups)
