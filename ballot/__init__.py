@@ -9,6 +9,6 @@ import sys
 
 from .aliases import EarlierNames
 
-__version__ = "0.7.0"
+__version__ = "0.8.0.dev0"
 
 sys.meta_path.insert(0, EarlierNames())

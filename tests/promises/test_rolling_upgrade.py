@@ -16,7 +16,7 @@ from ballot.ledger.format.newer import VERSION
 from ballot.voting import commands as c
 from ballot.voting.versions import Since
 from tests.support.ledgers import ballot_at, leader_of, status, submitted
-from tests.support.releases import RELEASE, RELEASE_0_5, EarlierCluster, unpack
+from tests.support.releases import RELEASE, RELEASE_0_5, RELEASE_0_6, EarlierCluster, unpack
 from tests.support.shortcuts import shortcuts
 from tests.support.town import CROWDED
 from tests.support.waiting import until
@@ -27,7 +27,7 @@ VERSION_OF_0_5 = 6
 USERS = Path(__file__).with_name("earlier_users.py")
 
 
-@pytest.fixture(scope="module", params=[RELEASE_0_5, RELEASE])
+@pytest.fixture(scope="module", params=[RELEASE_0_5, RELEASE_0_6, RELEASE])
 def release(request, tmp_path_factory):
     return shortcuts() | unpack(request.param, tmp_path_factory.mktemp("release"))
 
@@ -96,8 +96,12 @@ async def declare_nothing(node):
     return (await submitted(node, c.encode_command(c.DeclareUnopposed(bytes(16), bytes(16), bytes(16))))).refusal
 
 
-@pytest.mark.parametrize("release", [RELEASE], indirect=True)
-def test_nodes_of_the_last_release_and_of_today_work_together(cluster, users):
+@pytest.mark.parametrize(
+    ("release", "refusal"),
+    [pytest.param(RELEASE_0_6, "UpgradeNeeded", marks=pytest.mark.extended), (RELEASE, "UnknownElection")],
+    indirect=["release"],
+)
+def test_nodes_of_an_earlier_release_and_of_today_work_together(cluster, users, refusal):
     async def scene():
         first = await leader_of(cluster)
         second, third = (node for node in cluster.nodes if node is not first)
@@ -107,7 +111,7 @@ def test_nodes_of_the_last_release_and_of_today_work_together(cluster, users):
         await lead_with(cluster, first)
         await users("meet", second)
         await users("decide", second)
-        assert await declare_nothing(second) == "UpgradeNeeded"
+        assert await declare_nothing(second) == refusal
 
         await upgrade(cluster, first, users)
         await lead_with(cluster, first)
@@ -124,6 +128,7 @@ def test_nodes_of_the_last_release_and_of_today_work_together(cluster, users):
     asyncio.run(scene())
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("release", [RELEASE_0_5], indirect=True)
 def test_a_new_format_waits_for_the_last_node_while_people_keep_working(cluster, users):
     async def scene():

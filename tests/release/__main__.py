@@ -7,7 +7,7 @@ import time
 
 from .machine import NOT_RUN, ROOT
 
-PREVIOUS_RELEASE = "5dea2768"
+PREVIOUS_RELEASE = "66dae05d"
 PARTS = {
     "answers": ["tests.release.answers"],
     "webkit": ["tests.release.webkit"],

@@ -14,7 +14,9 @@ from ballot.local.cluster import Cluster, ClusterNode
 from tests.support.shortcuts import FOLDER as SHORTCUTS
 from tests.support.shortcuts import ROOT
 
-RELEASE = "5dea2768"
+RELEASE = "66dae05d"
+"""0.7.0, which has the cluster version 8."""
+RELEASE_0_6 = "5dea2768"
 """0.6.0, which has the cluster version 7."""
 RELEASE_0_5 = "db69a8ea"
 """0.5.0, which has the cluster version 6."""
