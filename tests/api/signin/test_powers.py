@@ -141,3 +141,10 @@ async def test_the_command_sets_a_forgotten_password(town: Town, monkeypatch: py
     done = await asyncio.to_thread(CliRunner().invoke, main, words, NEW)
     assert done.exit_code == 0, done.output
     await Account(account.api, account.email, NEW, town.postbox.code).login()
+
+
+async def test_a_login_needs_the_right_password(town: Town) -> None:
+    account = await town.account(password=True)
+    answer = await post(town, 0, "login", {"email": account.email, "password": NEW})
+    assert (answer.status, answer.json.get("refusal")) == (401, "WrongCredentials")
+    await account.login()
