@@ -152,6 +152,7 @@ def restored_host(kept, outside):
 
 
 @pytest.mark.cluster
+@pytest.mark.extended
 @needs_partners
 @formats_3_to_7
 async def test_the_backup_of_a_host_is_restored(kept, outside):
@@ -163,6 +164,7 @@ async def test_the_backup_of_a_host_is_restored(kept, outside):
 
 
 @pytest.mark.cluster
+@pytest.mark.extended
 @needs_partners
 @since_format_8
 async def test_an_open_election_in_a_backup_goes_on_if_all_have_voted_and_is_otherwise_held_again(kept, outside):

@@ -29,6 +29,7 @@ async def test_the_drafts_from_before_nominations_can_be_written_back(old_town):
     await write_drafts_back(old_town.organiser_account.api)
 
 
+@pytest.mark.extended
 @needs_partners
 @pytest.mark.parametrize("file", HOSTS[2:], ids=archive_name)
 async def test_the_drafts_of_a_host_can_be_written_back(file, outside):

@@ -22,7 +22,7 @@ from tests.support.town import refusal
 
 ADA, BOB, _ = VOTERS
 
-pytestmark = [pytest.mark.cluster, needs_partners]
+pytestmark = [pytest.mark.cluster, pytest.mark.extended, needs_partners]
 
 
 @pytest.mark.parametrize("file", HOSTS, ids=archive_name)
