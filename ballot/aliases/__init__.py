@@ -88,6 +88,7 @@ NAMES = {
     "ballot.voting.counting.conditions": _moved("ballot.aliases.methods", "WITH_MAJORITY"),
     "ballot.voting.counting.outcome": _moved("ballot.aliases.methods", "KEEP_LOST_VOTES"),
     "ballot.voting.counting.seat_rules": _moved("ballot.aliases.methods", "RECOUNTED TOTALLED"),
+    "ballot.voting.definitions.decision_rules": _moved("ballot.aliases.methods", "has_method_of_version_8"),
     "ballot.voting.seating.finishing_order": _moved("ballot.aliases.methods", "IN_ROUNDS"),
     "ballot.voting.counting.words": _moved("ballot.aliases.count_words", "BROKEN_BY OPEN VERDICTS headline remarks"),
     "ballot.schemes.blind.voting.ballot": _moved("ballot.voting.roll_leaf", "roll_leaf voter_in"),

@@ -1,9 +1,10 @@
 """Which cluster version a command or an event needs. The leader refuses it until every node runs that version.
 
-An event's class has its `since`. For something new in a command or event that existed before:
+The class of a new command or event has its `since`. What a draft or definition needs is in `drafts/versions.py`, and a
+command reports that as its `document_version`. For anything else that is new in an existing command or event:
 
     Since           marks a new field
-    @needs_version  recognises new content, such as a new field of a draft or definition
+    @needs_version  recognises a new value in an existing field
     only_from       marks the events of a decision, if it depends on the state whether older nodes would accept them
 """
 
@@ -63,7 +64,7 @@ def version_needed(message: msgspec.Struct) -> int:
     kind = type(message)
     by_field = [field.version for field in _later_fields(kind) if getattr(message, field.name) != field.default]
     by_content = [version for version, test in _TESTS.get(kind, ()) if test(message)]
-    return max([getattr(kind, "since", 1), *by_field, *by_content])
+    return max([getattr(kind, "since", 1), getattr(message, "document_version", 1), *by_field, *by_content])
 
 
 def unused_later_fields(message: msgspec.Struct) -> int:

@@ -33,7 +33,7 @@ class Traits:
     is_motion: bool = False
     """The options are Yes, No and perhaps Abstain, instead of candidates."""
     since: int = 1
-    """The oldest version of the formats that can count it, if that is 5 or later."""
+    """The oldest version of the formats that can count it. Drafts and openings wait until all nodes run that."""
 
     @property
     def ticks(self) -> bool:

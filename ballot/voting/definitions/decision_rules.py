@@ -3,14 +3,13 @@ and one that is too new for 0.4 or 0.5 says `rules_version`.
 So those answer "written by a newer version", and not "wrong".
 """
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 import msgspec
 
 from ..counting.seat_rules import SEAT_RULES, SeatLimit
-from ..counting.traits import methods_with, traits_of
+from ..counting.traits import traits_of
 from .question import About, Question
 
 SHORT_STATEMENT = 2000
@@ -20,7 +19,6 @@ _NEWER_RULES = frozenset(
 )
 RULES_VERSION = 7
 _RULES_OF_6 = frozenset(("conditions", "none_of_these_eliminated", "reserves", "seat_names", "things"))
-_METHOD_OF_8 = re.compile(rf'"method":\s*"({"|".join(methods_with(lambda traits: traits.since == 8))})"'.encode())
 
 
 class _Question(msgspec.Struct):
@@ -96,11 +94,6 @@ def has_rules_of_version_6(document: bytes) -> bool:
 
 def has_rules_of_version_7(document: bytes) -> bool:
     return b'"half_suffices":' in document
-
-
-def has_method_of_version_8(document: bytes) -> bool:
-    """Tells whether a definition or a draft of either form uses one."""
-    return bool(_METHOD_OF_8.search(document))
 
 
 def has_decision_rules(document: bytes) -> bool:

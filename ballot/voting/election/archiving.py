@@ -9,7 +9,6 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import FINISHED
 from ..state import View, put
-from ..versions import needs_version
 from .book import Changes, Decided, Denied, change, decision, happens, organised_by
 from .messages import Command, PrivatePart, read_private
 from .retention import RecordsKept
@@ -23,14 +22,11 @@ class Archive(Command, frozen=True):
     organiser: bytes
     archived: bool
 
+    since = 7
+
 
 class Archived(PrivatePart, frozen=True):
     archived: bool
-
-
-@needs_version(7)
-def archives(message: Archive) -> bool:
-    return True
 
 
 @decision(lambda cmd: [t.ArchiveState.place(cmd.election)])

@@ -9,7 +9,6 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import CANCELLED
 from ..state import Place, View, put
-from ..versions import needs_version
 from .book import Changes, Decided, Denied, change, decision, happens, organised_by, rows_for
 from .closing import ElectionCancelled
 from .drafts import AmendElection, amend_as
@@ -24,14 +23,11 @@ class ConcludeElection(Command, frozen=True):
     organiser: bytes
     amendment: AmendElection | None = None
 
+    since = 7
+
 
 class Concluded(PrivatePart, frozen=True):
     concluded: bool
-
-
-@needs_version(7)
-def concludes(message: ConcludeElection) -> bool:
-    return True
 
 
 def _conclusion_rows(cmd: ConcludeElection) -> list[Place]:

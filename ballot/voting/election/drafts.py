@@ -2,18 +2,15 @@
 
 from typing import cast
 
-import msgspec
 from msgspec import UNSET, UnsetType, field
 from msgspec.structs import replace
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
-from ..contests.model import DraftContest
-from ..definitions.question import DefinitionError
+from ..drafts.versions import draft_version
 from ..life_cycle import IN_DRAFT, Status
 from ..state import Place, Plus, Put, View, put
-from ..versions import needs_version
 from . import earlier
 from .book import (
     Changes,
@@ -43,6 +40,10 @@ class DraftElection(Command, frozen=True):
     election: bytes
     organiser: bytes
     draft: bytes
+
+    @property
+    def document_version(self) -> int:
+        return draft_version(self.draft)
 
 
 @TOPIC.event(Cause.ORGANISER, None, correction=None, since=1)
@@ -87,6 +88,10 @@ class AmendElection(Command, frozen=True):
     changes_codes: bool = False
     proxies: ProxySettings | None = None
     roll_version: int | None = None
+
+    @property
+    def document_version(self) -> int:
+        return draft_version(self.draft)
 
 
 @TOPIC.event(Cause.ORGANISER, IN_DRAFT, correction=None, since=1)
@@ -173,36 +178,3 @@ def _newest_draft(event: ElectionDrafted | ElectionAmended, entry: Entry) -> Put
     if event.draft is not UNSET:
         return earlier.public_draft(event.election, event.draft)
     return put(t.Election, event.election, draft=None, draft_at=entry.index, draft_changes=Plus(1))
-
-
-@needs_version(5)
-def has_private_attachments_or_named_votes(message: DraftElection | AmendElection) -> bool:
-    """Within a text, the quotation marks would be escaped."""
-    return b'"private_attachments":' in message.draft or b'"named_votes":' in message.draft
-
-
-@needs_version(6)
-def has_contests(message: DraftElection | AmendElection) -> bool:
-    fields = (b"contests", b"derived_from", b"vacancies", b"continues", b"nominees", b"across_meeting")
-    return any(b'"%s":' % name in message.draft for name in fields)
-
-
-@needs_version(7)
-def has_newer_fields_in_contests(message: DraftElection | AmendElection) -> bool:
-    return b'"if_unopposed":' in message.draft or b'"unstated_limits":' in message.draft
-
-
-class _Contests(msgspec.Struct):
-    contests: list[DraftContest] = []
-
-
-@needs_version(7)
-def has_cap_without_members(message: DraftElection | AmendElection) -> bool:
-    """Earlier versions leave such a cap off the ballot only if its contest has nominations or details."""
-    if b'"candidates":[]' not in message.draft:
-        return False
-    try:
-        contests = msgspec.json.decode(message.draft, type=_Contests).contests
-        return any(contest.has_empty_cap for contest in contests if not (contest.nominations or contest.details))
-    except (msgspec.DecodeError, DefinitionError, UnicodeDecodeError, RecursionError):
-        return False

@@ -9,7 +9,6 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import FINISHED, When
 from ..state import View, clear, put
-from ..versions import needs_version
 from .book import Changes, Decided, Violation, change, decision, election_of, happens, rule
 from .messages import Cause, Command, Event, Id
 from .retention import require_not_kept
@@ -31,16 +30,13 @@ class EraseVoters(Command, frozen=True):
     election: bytes
     by: bytes
 
+    since = 7
+
 
 @TOPIC.event(Cause.ORGANISER, When(FINISHED, "ErasedTooEarly", "NotOver"), correction=None, since=7)
 class VotersErased(Event, frozen=True, kw_only=True):
     election: Id
     by: Id
-
-
-@needs_version(7)
-def erases_voters(message: EraseVoters) -> bool:
-    return True
 
 
 @decision(lambda cmd: [t.ErasedRoll.place(cmd.election)])

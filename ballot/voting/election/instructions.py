@@ -16,7 +16,6 @@ from ..cryptography.ed25519 import is_signed
 from ..directions import MOST_ANSWERS, MotionAnswer, directions_digest
 from ..life_cycle import PROXIES_OPEN
 from ..state import Place, Put, View
-from ..versions import needs_version
 from .book import Changes, Decided, Violation, change, decision, definition_of, election_of, happens, organised_by, rule
 from .corrections import Statement
 from .messages import Cause, Command, Ed25519, Event, Hash, Id, PrivatePart
@@ -75,6 +74,8 @@ class DirectProxy(Command, frozen=True):
     signer: bytes = b""
     signature: bytes = b""
 
+    since = 8
+
 
 @TOPIC.event(Cause.ORGANISER, PROXIES_OPEN, correction=None, since=8)
 class ProxyDirected(Event, frozen=True, kw_only=True):
@@ -92,11 +93,6 @@ class ProxyDirected(Event, frozen=True, kw_only=True):
         text: str
         answers: list[MotionAnswer]
         salt: bytes
-
-
-@needs_version(8)
-def has_directions(message: DirectProxy) -> bool:
-    return True
 
 
 def _member_rows(request: InstructHolder | HolderInstructed | DirectProxy | ProxyDirected) -> list[Place]:

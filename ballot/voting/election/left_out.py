@@ -11,7 +11,6 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import DRAFT
 from ..state import Place, View, put
-from ..versions import needs_version
 from ..weight import joined
 from .book import Changes, Decided, Denied, Happening, change, decision, happens, organised_by, require_draft_version
 from .merging import MAX_MERGED
@@ -32,10 +31,7 @@ class LeaveOut(Command, frozen=True):
     groups: list[Name]
     voters: list[Id]
 
-
-@needs_version(6)
-def is_new(message: LeaveOut) -> bool:
-    return True
+    since = 6
 
 
 def _voter_rows(cmd: LeaveOut) -> list[Place]:

@@ -10,7 +10,6 @@ from .. import tables as t
 from ..life_cycle import PROXIES_OPEN
 from ..proxy import holder_commitment
 from ..state import Place, Put, View, put
-from ..versions import needs_version
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
 from .messages import Cause, Command, Event, Hash, Id, PrivatePart, Text
 from .proxies import proxy_of
@@ -32,6 +31,8 @@ class NameHolder(Command, frozen=True):
     holder: Id
     salt: Hash
 
+    since = 8
+
 
 class AgreeToHold(Command, frozen=True):
     """`name` is what the members call her, if the list has no name for her."""
@@ -42,6 +43,8 @@ class AgreeToHold(Command, frozen=True):
     salt: Hash
     name: Text = ""
 
+    since = 8
+
 
 class ReleaseHolder(Command, frozen=True):
     """Ends the naming with this `commitment`. `by` is an organiser, or empty if the holder declines."""
@@ -50,6 +53,8 @@ class ReleaseHolder(Command, frozen=True):
     election: bytes
     by: bytes
     commitment: Hash
+
+    since = 8
 
 
 @TOPIC.event(Cause.ORGANISER, PROXIES_OPEN, correction=None, since=8)
@@ -83,11 +88,6 @@ class HolderReleased(Event, frozen=True, kw_only=True):
 
     election: Id
     by: bytes
-
-
-@needs_version(8)
-def is_about_the_named_holder(message: NameHolder | AgreeToHold | ReleaseHolder) -> bool:
-    return True
 
 
 def _naming_row(message: AgreeToHold | ReleaseHolder | HolderAgreed | HolderReleased) -> list[Place]:

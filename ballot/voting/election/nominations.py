@@ -37,7 +37,7 @@ from .book import (
     require_draft_version,
     rows_for,
 )
-from .drafts import AmendElection, DraftElection, amend_as, require_no_rulings
+from .drafts import AmendElection, amend_as, require_no_rulings
 from .erasing import PrivateErased
 from .messages import Cause, Command, Count, Event, Id, Number, PrivatePart, read_private
 from .nomination_mail import queued
@@ -98,11 +98,6 @@ def _amendment_rows(cmd: Any) -> list[Place]:
 def _amendments(view: View, cmd: Any, now_us: int) -> list[Happening]:
     """Of the election's own draft, or of those of a meeting's votes."""
     return [new for own in cmd.amendments for new in amend_as(view, own, own.election, cmd.organiser, now_us)]
-
-
-@needs_version(5)
-def has_unopposed_candidates(message: DraftElection | AmendElection) -> bool:
-    return b'"unopposed":' in message.draft
 
 
 # -- the call

@@ -11,7 +11,6 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import FINISHED, Status
 from ..state import Place, View, clear, put
-from ..versions import needs_version
 from .book import Changes, Decided, Denied, change, decision, election_of, happens
 from .erasing import AddressesKept, Part, PrivateErased
 from .mail import Settled
@@ -60,6 +59,8 @@ class Redact(Command, frozen=True):
     copy: bytes = b""
     mail: MailStates | None = None
 
+    since = 7
+
 
 class CopiedPart(PrivatePart, frozen=True, forbid_unknown_fields=True):
     source: Count
@@ -72,11 +73,6 @@ class ReplacedPart(PrivateErased.Private, frozen=True):
     """The entry before this erasure has a copy of its first part."""
 
     election: bytes
-
-
-@needs_version(7)
-def redacts(message: Redact) -> bool:
-    return True
 
 
 def _mail_rows(cmd: Redact) -> list[Place]:

@@ -22,12 +22,6 @@ from ..counting.motion import NO
 from ..counting.result_types import Result
 from ..counting.seat_rules import candidates_of, is_recounted
 from ..counting.traits import traits_of
-from ..definitions.decision_rules import (
-    has_decision_rules,
-    has_method_of_version_8,
-    has_rules_of_version_6,
-    has_rules_of_version_7,
-)
 from ..definitions.definition import MAX_OPTIONS
 from ..life_cycle import CANCELLED, DRAFT, TALLIED, When
 from ..rulings import NO_NEW_VOTE_ON_LISTS, fixed_rules_of, nominees_of, ruling_of, yes_no_nominees
@@ -51,11 +45,10 @@ from .book import (
     rule,
 )
 from .corrections import Statement
-from .drafts import AmendElection, DraftElection, amend_as
+from .drafts import AmendElection, amend_as
 from .messages import Cause, Command, Event, Hash, Id, Number, OrderBytes, OrderedEvent
-from .opening import ElectionOpened, OpenElection
+from .opening import ElectionOpened
 from .topic import Topic
-from .vote_opening import OpenMeetingVote
 from .withdrawals import Position
 
 TOPIC = Topic(
@@ -74,34 +67,6 @@ NO_FURTHER_ROUND = "a position that was unopposed has no further round: hold a n
 
 Kind = Literal["tie", "accepted", "declined", "ineligible", "resigned"]
 Names = Annotated[list[Statement], Meta(max_length=MAX_OPTIONS)]
-
-
-@needs_version(5)
-def draft_has_decision_rules(message: DraftElection | AmendElection) -> bool:
-    return has_decision_rules(message.draft)
-
-
-@needs_version(5)
-def definition_has_decision_rules(message: OpenElection | OpenMeetingVote) -> bool:
-    return has_decision_rules(message.definition)
-
-
-@needs_version(6)
-def has_newer_rules(message: DraftElection | AmendElection | OpenElection | OpenMeetingVote) -> bool:
-    document = message.draft if isinstance(message, DraftElection | AmendElection) else message.definition
-    return has_rules_of_version_6(document)
-
-
-@needs_version(7)
-def has_newest_rules(message: DraftElection | AmendElection | OpenElection | OpenMeetingVote) -> bool:
-    document = message.draft if isinstance(message, DraftElection | AmendElection) else message.definition
-    return has_rules_of_version_7(document)
-
-
-@needs_version(8)
-def has_newer_method(message: DraftElection | AmendElection | OpenElection | OpenMeetingVote) -> bool:
-    document = message.draft if isinstance(message, DraftElection | AmendElection) else message.definition
-    return has_method_of_version_8(document)
 
 
 # -- the decision that was read

@@ -14,7 +14,6 @@ from ...ledger.decision import Known
 from .. import tables as t
 from ..orders import MOST_ORDERED
 from ..state import Place, View
-from ..versions import needs_version
 from .book import DECISIONS, Decided, Denied, Happening, decision, definition_of, happens, organised_by, rows_for
 from .closing import CloseElection, close
 from .messages import Command, OrderBytes
@@ -45,6 +44,12 @@ class OpenByHand(Command, frozen=True):
     batches: list[TickBatch]
     order: OrderBytes | None = None
 
+    since = 8
+
+    @property
+    def document_version(self) -> int:
+        return self.opening.document_version if self.opening else 1
+
 
 def in_batches(voters: Iterable[bytes]) -> list[list[bytes]]:
     """Sorts the voters by id, and divides them into the lists that an order can sign."""
@@ -55,11 +60,6 @@ def in_batches(voters: Iterable[bytes]) -> list[list[bytes]]:
 def opening_key(vote: bytes) -> bytes:
     """Returns the natural key of an opening by hand, which tells it from one for the phones."""
     return vote + b"hands"
-
-
-@needs_version(8)
-def is_by_hand(message: OpenByHand) -> bool:
-    return True
 
 
 def _rows(cmd: OpenByHand) -> list[Place]:

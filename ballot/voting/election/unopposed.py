@@ -9,7 +9,6 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import CANCELLED, DRAFT, When
 from ..state import Place, View, put
-from ..versions import needs_version
 from .book import (
     Changes,
     Decided,
@@ -42,6 +41,8 @@ class DeclareUnopposed(Command, frozen=True):
     organiser: bytes
     meeting: bytes
     amendment: AmendElection | None = None
+
+    since = 8
 
 
 @TOPIC.event(Cause.ORGANISER, When({DRAFT}, "DeclaredWrongly", "NotADraft"), correction=None, since=8)
@@ -102,10 +103,7 @@ class DropUnopposed(Command, frozen=True):
     version: Number
     draft: bytes
 
-
-@needs_version(8)
-def is_about_unopposed(message: DeclareUnopposed | DropUnopposed) -> bool:
-    return True
+    since = 8
 
 
 @decision(_meeting_rows)

@@ -1,0 +1,50 @@
+"""A draft or an opening waits until every node knows its fields and its counting methods."""
+
+import dataclasses
+
+import pytest
+
+from ballot.ledger.format.newer import VERSION
+from ballot.voting import commands as c
+from ballot.voting.contests.model import DraftContest
+from ballot.voting.counting.traits import TRAITS
+from ballot.voting.definitions.question import Question
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.draft import ElectionDraft, with_contests
+from ballot.voting.drafts.questions.as_contests import contests_of
+from ballot.voting.drafts.versions import FIELDS, definition_version, draft_version
+from ballot.voting.election.book import DECISIONS
+from ballot.voting.versions import version_needed
+
+ID = bytes(16)
+DRAFT = ElectionDraft("Board", [Question("Who?", "approval", ["Ada", "Bo"], 2)], 0, 0)
+
+
+@pytest.mark.parametrize("since", range(1, VERSION + 3))
+def test_a_method_needs_the_version_in_its_traits(monkeypatch, since):
+    monkeypatch.setitem(TRAITS, "approval", dataclasses.replace(TRAITS["approval"], since=since))
+    document = encode_draft(DRAFT)  # A definition has its questions in the same form.
+    opening = c.OpenElection(ID, ID, b"", document, [], b"", [])
+    in_meeting = c.OpenMeetingVote(ID, ID, 1, None, opening)
+    for command in (c.DraftElection(ID, ID, document), c.AmendElection(ID, ID, ID, document), opening, in_meeting):
+        assert version_needed(command) == since
+    assert version_needed(c.OpenByHand(ID, ID, b"", in_meeting, [])) == max(since, c.OpenByHand.since)
+    assert draft_version(encode_draft(with_contests(DRAFT, contests_of(DRAFT)))) == max(since, FIELDS["contests"])
+
+
+def test_a_text_that_quotes_a_field_or_a_method_needs_nothing():
+    draft = ElectionDraft('"contests": "method":"cumulative"', DRAFT.questions, 0, 0)
+    assert draft_version(encode_draft(draft)) == 1
+
+
+@pytest.mark.parametrize("document", [b"", b'{"method":"\xff"}', b'{"method":"unknown"}', b'"candidates":[]'])
+def test_a_malformed_document_needs_nothing(document):
+    assert draft_version(document) == definition_version(document) == 1
+
+
+def test_the_table_names_only_real_fields():
+    assert FIELDS.keys() <= {*ElectionDraft.__struct_fields__, *DraftContest.__struct_fields__}
+
+
+def test_no_command_field_or_method_is_newer_than_this_version():
+    assert max(*FIELDS.values(), *(kind.since for kind in (*DECISIONS, *TRAITS.values()))) <= VERSION
