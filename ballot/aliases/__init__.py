@@ -266,6 +266,9 @@ class _Amended(Loader):
 
 
 def _earlier(module: str, name: str) -> object:
+    if name == "__all__":  # Without it, `import *` would miss the names that moved.
+        names = [*vars(sys.modules[module]), *NAMES.get(module, ())]
+        return [public for public in names if not public.startswith("_")]
     if name not in NAMES.get(module, ()):
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
     home, _, today = NAMES[module][name].partition(":")

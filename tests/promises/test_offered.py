@@ -5,6 +5,7 @@ import re
 from enum import EnumType
 from functools import reduce
 from importlib import import_module
+from runpy import run_path
 
 import pytest
 from click.testing import CliRunner
@@ -105,3 +106,9 @@ def test_the_command_for_an_identity_key_says_to_update():
     told = CliRunner().invoke(main, ["voter", "enrol", "--wallet", "mine", "--replace"])
     assert told.exit_code == 1
     assert "UpdateNeeded" in told.output
+
+
+def test_a_star_import_brings_the_names_that_moved(tmp_path):
+    program = tmp_path / "program.py"
+    program.write_text("from ballot.voting.definitions.draft import *")
+    assert {"ElectionDraft", "DraftBody", "decode_draft"} <= run_path(str(program)).keys()

@@ -1,5 +1,6 @@
 // @ts-check
-// What the invitation to a meeting says of it, for letters. `voting/meetings/notice.py` does the same for emails and the command.
+// What the invitation to a meeting says of it, for letters.
+// `voting/meetings/notice.py` does the same for emails and the command.
 
 import { traitsOf } from "../lib/counting/traits.mjs";
 
