@@ -146,8 +146,18 @@ class MeetingSheet(MinutesSheet):
         for name, label in self.numbers.items():
             if (vote := self._held.get(name)) and name not in self._business.replaced_by:
                 for number in first_rounds_in(vote):
-                    title, text = vote.results.title, vote.results.questions[number].text
+                    title = vote.results.title
+                    text = self._final_wording(vote, number)
                     yield label, text if text.startswith(title[:-1]) else f"{title}\n{text}", vote, number
+
+    def _final_wording(self, vote: VoteRecord, number: int) -> str:
+        """Returns a question's text. A motion has that of its last round, because the verdict is on those words."""
+        question = vote.results.questions[number]
+        if question.method == "motion" and vote.results.decision:
+            link = vote.results.decision[number].rounds[-1]
+            if last_round := self._held.get(link.election):
+                return last_round.results.questions[link.question].text
+        return question.text
 
     def _undecided(self) -> Iterator[list[Cell]]:
         """The rows of the votes that were not held."""

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from ...ledger.format.base64url import unb64
 from ...voting.drafts.documents import decode_draft
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.readable import EventFilter
@@ -42,19 +43,20 @@ async def amendment_mismatches(connection: Connection, private: PrivateReader, m
     drafts = await _newest_drafts(connection, private, list(votes.values()))
     origins = {vote: lineage.ancestry(vote)[-1] for vote in votes}
     first_rounds = [amendment for amendment in motions if not drafts[amendment].first_round]
-    carried = [amendment for amendment in first_rounds if await _is_carried(connection, votes[amendment])]
+    # Each carried amendment, with the round that carried it. That round's words are the ones to apply.
+    carried = {vote: last for vote in first_rounds if (last := await _carrying_round(connection, votes[vote]))}
     standing = {origins[amendment] for amendment in carried if amendment not in annulled_at}
     # A further round is part of its first round's decision, until it is annulled.
     annulled_rounds = [vote for vote in annulled_at if drafts[vote].first_round and vote in motions]
-    carried += [vote for vote in annulled_rounds if _is_carried_by_count(votes[vote])]
+    carried |= {vote: vote for vote in annulled_rounds if _is_carried_by_count(votes[vote])}
     # A motion may have been reworded for an earlier attempt of the same words, which was annulled since.
     opened_at = {
         amendment: min(
             votes[vote].opened_at or 0
-            for vote in lineage.ancestry(amendment)
-            if vote in carried and _wording(drafts[vote]) == _wording(drafts[amendment])
+            for vote in lineage.ancestry(last_round)
+            if vote in (last_round, *carried) and _wording(drafts[vote]) == _wording(drafts[last_round])
         )
-        for amendment in carried
+        for amendment, last_round in carried.items()
     }
     for motion, draft in drafts.items():
         attempts = lineage.ancestry(motion)
@@ -77,10 +79,11 @@ async def amendment_mismatches(connection: Connection, private: PrivateReader, m
     return mismatches
 
 
-async def _is_carried(connection: Connection, amendment: ElectionRow) -> bool:
-    """Tells whether its count carried it, even if that was annulled."""
+async def _carrying_round(connection: Connection, amendment: ElectionRow) -> bytes | None:
+    """Finds the round that carried an amendment, even if the amendment was annulled."""
     standings = (await decided(connection, amendment.election)).questions(amendment.election) if amendment.tally else ()
-    return any(standing.decision.verdict == "carried" for standing in standings)
+    decisions = [standing.decision for standing in standings if standing.decision.verdict == "carried"]
+    return unb64(decisions[0].rounds[-1].election) if decisions else None
 
 
 def _is_carried_by_count(vote: ElectionRow) -> bool:

@@ -6,8 +6,10 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import unb64
 from tests.support.drafting import Committee, question
 from tests.support.drafts.offices import CHAIR, TREASURER, declined, held, motion
+from tests.support.meetings import motion as motion_question
 from tests.support.pages.chair import annul, look
 from tests.web.console import signed_in
+from tests.web.desk import choose_item
 from tests.web.result import close_dialog
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -72,3 +74,24 @@ async def test_the_desk_names_who_declined_and_the_count_that_a_result_waits_for
         await look(page, "result-waits")
         await committee.ask("POST", f"/elections/{repeat}/annul", {"reason": "The hands were not counted."})
         await expect(page.locator(".winner")).to_contain_text("Ada")
+
+
+async def test_the_desk_quotes_an_amendment_once_in_the_words_of_the_round_that_carried_it(console):
+    committee = await Committee.of(console.pages.town)
+    meeting = await committee.meeting()
+    dues = await committee.add_vote(meeting, **motion("Dues"))
+    two_rounds = motion_question("Make it £50", needs=">=2/3", further_rounds=[{"needs": ">1/2"}])
+    amendment = await committee.add_vote(meeting, title="Less", amends=dues.id, questions=[two_rounds])
+    await amendment.open()
+    await amendment.count(4)
+    second = await amendment.make("/second-round")
+    await second.patch(questions=[motion_question("Make it £45")])
+    await second.open()
+    await second.count(7)
+    await dues.patch(**motion("Dues of £45"))
+    async with console.at(f"{meeting}/room") as sue:
+        await choose_item(sue.page, "Dues")
+        notice = sue.page.locator(".notice", has_text="Check that the wording includes it")
+        text = await notice.inner_text()
+        assert (text.count("Make it £45"), text.count("£50")) == (1, 0)
+        await look(sue.page, "amendment-in-two-rounds")

@@ -279,8 +279,10 @@ class _Meeting:
         """Finds where this vote would come out of order with its amendments, or with the motion that it amends."""
         for amendment in vote.undone_amendments:
             yield BusinessWarning("amendment_undone", amendment)
+        undecided = {contest.latest.id for contest in self._contests if contest.needs_round or contest.needs_ruling}
+        undecided |= {other.id for other in self._live if other.status is not TALLIED}
         for other in self._live:
-            if other.amends in (vote.id, self._item_of(vote)) and other.status is not TALLIED:
+            if other.amends in (vote.id, self._item_of(vote)) and other.id in undecided:
                 yield BusinessWarning("amendment_waiting", other.id)
         rounds = [other for other in self._live if vote.amends in (other.id, self._item_of(other))]
         if rounds and not any(motion.status in (DRAFT, FROZEN) or motion.next_round for motion in rounds):

@@ -99,3 +99,37 @@ async def test_an_amendment_follows_its_motion(committee, first, second):
     latest = await second(previous)
     first_round = dues if first is further_round else previous if second is further_round else latest
     await check_views(amendment, amends=first_round, repeats=None, holds_up=latest)
+
+
+async def test_a_motion_waits_for_an_amendment_that_needs_another_round(committee):
+    dues, amendment = await motion_and_amendment(committee)
+    await amendment.open()
+    await amendment.count(4)
+    [_, entry] = (await open_business(committee, dues.meeting))["entries"]
+    assert (entry["vote"], entry["warnings"]) == (dues.id, [{"code": "amendment_waiting", "vote": amendment.id}])
+
+
+async def carried_with_other_words(committee):
+    """Rewords the motion for the amendment's first round, and then carries other words in its second."""
+    dues, amendment = await motion_and_amendment(committee)
+    second = await further_round(amendment)
+    await dues.patch(questions=[motion("£50")])
+    await second.patch(questions=[motion("Make it £45")])
+    await second.open()
+    await second.count(7)
+    return dues, amendment
+
+
+async def test_a_motion_needs_the_words_of_the_round_that_carried_its_amendment(committee):
+    dues, amendment = await carried_with_other_words(committee)
+    [entry] = (await open_business(committee, dues.meeting))["entries"]
+    assert (entry["kind"], entry["amendments"]) == ("reword", [amendment.id])
+    await dues.patch(questions=[motion("£45")])
+    [entry] = (await open_business(committee, dues.meeting))["entries"]
+    assert entry["kind"] == "vote"
+
+
+async def test_the_table_of_decisions_has_the_words_that_were_carried(committee):
+    dues, _ = await carried_with_other_words(committee)
+    minutes = await minutes_text(committee.town.organiser, unb64(dues.meeting))
+    assert "Make it £45" in minutes.partition("This is an amendment")[0]

@@ -41,7 +41,9 @@ export class Rewording {
   /** Quotes each carried amendment. @param {{amendments?: string[]}} entry @param {string} text @param {"warn" | "info"} [kind] */
   #amendments({ amendments = [] }, text, kind = "warn") {
     const quotes = amendments.map((id) => {
-      const wording = this.steps.business.results.get(id)?.questions[0];
+      const { results } = this.steps.business;
+      const lastRound = results.get(id)?.decision?.[0]?.rounds.at(-1);
+      const wording = results.get(lastRound?.election ?? id)?.questions[lastRound?.question ?? 0];
       const words = wording ? [wording.text, wording.full_text] : [this.steps.business.item(id)?.title];
       return html`${asWritten(words.filter(Boolean).join(" – "))}<br />`;
     });
