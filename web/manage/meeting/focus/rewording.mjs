@@ -42,7 +42,7 @@ export class Rewording {
   #amendments({ amendments = [] }, text, kind = "warn") {
     const quotes = amendments.map((id) => {
       const { results } = this.steps.business;
-      const lastRound = results.get(id)?.decision?.[0]?.rounds.at(-1);
+      const lastRound = results.get(id)?.decision?.[0]?.rounds?.at(-1);
       const wording = results.get(lastRound?.election ?? id)?.questions[lastRound?.question ?? 0];
       const words = wording ? [wording.text, wording.full_text] : [this.steps.business.item(id)?.title];
       return html`${asWritten(words.filter(Boolean).join(" – "))}<br />`;
