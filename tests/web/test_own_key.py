@@ -1,9 +1,10 @@
 """An organiser who holds the only key: she meets no trustees, and is never told to destroy a key too early."""
 
+import asyncio
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Page, expect
+from playwright.async_api import Page, Route, expect
 
 from ballot.ledger.format.base64url import unb64
 from tests.stories.console import download, election_on
@@ -11,7 +12,7 @@ from tests.stories.people import confirm, look, press, says
 from tests.support.mail import text_of
 from tests.support.pages.club import Club
 from tests.support.pages.club import club as club
-from tests.support.waiting import until
+from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -113,10 +114,17 @@ async def test_a_key_is_made_again_and_its_loss_lets_her_give_up(club: Club, tmp
         await club.town.caught_up()
         await club.town.vote(voter, await voter.fetch_election(unb64(name)))
         await club.town.organiser.close(unb64(name))
+        readings: asyncio.Queue[Route] = asyncio.Queue()
+        await page.route("**/api/**/results*", lambda route: readings.put(route), times=2)
         await page.goto(f"{club.url}/manage/#{name}/results")
+        await (await asyncio.wait_for(readings.get(), PATIENCE_S)).continue_()
+        # The screen reads again at its stream's first event. What she does meanwhile must not be lost.
+        slow_reading = await asyncio.wait_for(readings.get(), PATIENCE_S)
         await press(page, "I have lost my key")
         await confirm(page, "Yes, it is lost")
         await says(page, "you can only give the election up")
+        await slow_reading.continue_()
+        await look(page, "own-key-lost")
         await press(page, "Give the election up")
         await page.get_by_label("Why can it not be counted?").fill("The key is lost.")
         await confirm(page, "Give the election up")

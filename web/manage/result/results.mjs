@@ -7,6 +7,7 @@ import { button, notice } from "../../ui/components.mjs";
 import { linkButton, menuButton } from "../../ui/controls.mjs";
 import { correctionList } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { oneAtATime } from "../../ui/live.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { destroyNote } from "../codes/notes.mjs";
 import { Component } from "../component.mjs";
@@ -63,17 +64,28 @@ export class Screen extends Component {
     this.#isMailOutdated = Boolean((await api.get(`${this.desk.path}/result-mail`)).outdated);
   }
 
-  /** The count comes by itself. */
+  /** Follows the count. It avoids `desk.try`, which would drop any click or event that comes during a reading. */
   #listen() {
-    const events = eventsOf(this.desk.path);
-    const look = () =>
-      this.desk.try(async () => {
-        await this.desk.reload();
-        await this.#read();
-        if (this.#results.tally) events.close();
-      });
+    const { desk } = this;
+    const events = eventsOf(desk.path);
+    let isListening = true;
+    let failure = "";
+    this.end = () => {
+      isListening = false;
+      events.close();
+    };
+    const look = oneAtATime(async () => {
+      try {
+        if (isListening) await desk.reload();
+        if (isListening) await this.#read();
+        if (this.#results.tally) this.end();
+        desk.dismiss(failure);
+      } catch (error) {
+        if (isListening) failure = desk.report(error).text;
+      }
+      desk.page.update();
+    });
     for (const name of ["status", "keys", "counting"]) events.addEventListener(name, look);
-    this.end = () => events.close();
   }
 
   end() {}
