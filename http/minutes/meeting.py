@@ -21,6 +21,7 @@ from ...reports.document import (
     paragraph,
 )
 from ...reports.numbering import NumberedItem
+from ...voting.counting.traits import traits_of
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.definitions.question import Question
 from ...voting.drafts.draft import ElectionDraft
@@ -153,7 +154,7 @@ class MeetingSheet(MinutesSheet):
     def _final_wording(self, vote: VoteRecord, number: int) -> str:
         """Returns a question's text. A motion has that of its last round, because the verdict is on those words."""
         question = vote.results.questions[number]
-        if question.method == "motion" and vote.results.decision:
+        if traits_of(question.method).is_motion and vote.results.decision:
             link = vote.results.decision[number].rounds[-1]
             if last_round := self._held.get(link.election):
                 return last_round.results.questions[link.question].text
