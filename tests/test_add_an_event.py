@@ -3,7 +3,11 @@ know."""
 
 from pathlib import Path
 
+import pytest
+
 from tests.support.guide import try_section
+
+pytestmark = pytest.mark.slow
 
 TRIED = """
 from pathlib import Path

@@ -20,6 +20,8 @@ from ballot.client.code_file import (
 )
 from tests.support import node
 
+pytestmark = pytest.mark.slow
+
 WORDS = "grüne Äpfel rudern"
 VOTER = new_voter_id()
 

@@ -12,6 +12,8 @@ from tests.world.election import ELECTION, election_log
 from tests.world.log import Draft, seal_drafts
 from tests.world.meeting import MEETING, meeting_log
 
+pytestmark = pytest.mark.slow
+
 AUDIT = """
 import {{ readFileSync }} from "node:fs";
 import {{ auditAll }} from "./web/lib/audit/run.mjs";
@@ -76,7 +78,6 @@ for (const [data, only] of [[whole, ""], [whole, "00"], [whole.subarray(0, -900)
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["cluster", "mixnet", "named"])
 def test_a_log_that_is_read_in_batches_gets_the_same_report_and_others_ballots_are_forgotten(name, tmp_path):
     (tmp_path / "log").write_bytes(gzip.decompress((node.ROOT / f"tests/data/golden/{name}.ballots.gz").read_bytes()))

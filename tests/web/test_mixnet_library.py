@@ -12,6 +12,8 @@ from tests.support.exporting import as_bytes
 from tests.support.mixnet import ELECTION, NAMES, key_status, make_keys, put, secrets_of
 from tests.world.mixnet import mix_vote
 
+pytestmark = pytest.mark.slow
+
 VECTORS = Path(__file__).parents[1] / "data" / "vectors" / "mixnet"
 
 
@@ -22,7 +24,6 @@ def test_it_makes_every_valid_vector_and_names_the_fault_of_every_other() -> Non
     ]
 
 
-@pytest.mark.slow
 def test_batches_and_slices_find_what_single_checks_find() -> None:
     [found] = node.run("tests/web/mixnet/long_lists.mjs", VECTORS / "keys.json")
     assert found == {

@@ -14,6 +14,8 @@ from ballot.voting.seating.decision_types import Ruling
 from ballot.voting.seating.workable import check_effects, check_limits
 from tests.support.decisions import contest, random_contest
 
+pytestmark = pytest.mark.slow
+
 SURVEYED, MOST_TRIED = 150, 5000
 NOT_COMPARED = {"things", "per_candidate", "list_votes", "lists", "formula", "exhausted"}
 """These are about wording or about what a ballot may say, or cannot be left out."""
