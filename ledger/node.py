@@ -5,7 +5,7 @@
 Every input changes the core and calls `wake`. The core is asked once in each turn of the event loop, so everything that
 arrived in that turn is written as one batch. To follow an entry, read `_seal`, `_carry_out` and `_write`.
 
-Here a *voter* is a node that votes in Raft, and a *note* is a checkpoint with its signatures. Rules R1 to R9 are in
+Here a *voter* is a node that votes in Raft, and a *note* is a checkpoint with its signatures. Rules R1 to R10 are in
 docs/develop/architecture.md.
 """
 
@@ -31,7 +31,9 @@ from .format.members import CONF_KINDS, Membership, membership_of
 from .format.merkle import MissingTile
 from .machine import StateMachine
 from .machine_clock import MachineClock
-from .members.changes import Members, MembershipDecider
+from .members.changes import Members, MembershipDecider, is_own_recovery
+from .members.rejoin import TOPIC as MEMBER_CHANGES
+from .members.rejoin import Rejoin
 from .metrics import NodeMetrics
 from .office import Office
 from .peers.transport import Transport
@@ -42,6 +44,7 @@ from .raft.messages import Fetch, Halt, Message, Ready, Record, Write
 from .settings import NodeSettings
 from .signing.cosign import Cosigner
 from .signing.signed_heads import SignedHeads
+from .stall import StallWatch
 from .store.applier import Applier
 from .store.notes import Notes
 from .store.outages import NothingSent, is_connection_lost
@@ -99,6 +102,8 @@ class Node:
         self.queue: CommandQueue
         self.office: Office  # Hands over the lead when this node should not keep it.
         self.forwarder: Forwarder
+        self.rejoin: Rejoin
+        self._stall = StallWatch(settings.node)
         self.signed_heads = SignedHeads()
         self.answers: dict[str, Callable[[Any], Awaitable[Any]]] = {}  # The handlers of peers' requests, by topic.
         self._tasks: set[asyncio.Task[None]] = set()
@@ -129,11 +134,14 @@ class Node:
         self.office = Office(self.core, self.clock, self.queue, lambda: self.transport, self.wake, alarm)
         self.forwarder = Forwarder(self.core, self.queue, self.applier, lambda: self.transport, gate)
         self.answers["submit"] = self.forwarder.receive
+        self.rejoin = Rejoin(self.core, self.members, self.transport, self.table, self.wake)
+        self.answers[MEMBER_CHANGES] = self.rejoin.answer
+        self.alerts |= {"rejoining": self.rejoin.alert, "stalled": lambda: self._stall.alert}
         core = self.core
         marks = {"last": core.log.last_index, "commit": core.commit, "applied": self.applier.applied}
         log.info("recovered", extra={"term": core.term, **marks})
         await self.transport.start()
-        for work in (self.applier.run(), self.queue.run(), self._tick(), self.notes.run()):
+        for work in (self.applier.run(), self.queue.run(), self._tick(), self.notes.run(), self.rejoin.run()):
             self.spawn(work)
         self.wake()
 
@@ -289,6 +297,7 @@ class Node:
             self.machine_clock.watch(alone=alone)
             self.office.keep_bar()  # Tells the core which nodes may not lead.
             self._announce_version(loop.time())
+            self._stall.observe(self.applier.applied, self.cosigner.noted_size, loop.time())
             for _ in range(ticks):
                 self.core.tick()
             if self.core.leadership is not None:
@@ -357,11 +366,12 @@ class Node:
     def _check(self, before: Record, entry: Record) -> None:
         """Raises EntryError unless an entry from the leader continues the chain, and has a plausible time."""
         # A node that is still joining must take the log as it is, even entries that a wrong clock dated ahead.
-        is_voter = self.settings.node in self.core.log.conf.voters
+        is_voter = self.settings.node in self.core.log.conf.voters and not self.core.abstains
         check_link(cast(Entry, before), cast(Entry, entry), self.clock.raw_us() + MAX_LEAD_US if is_voter else NEVER_US)
 
     def _admit(self, entry: Record) -> None:
-        self.members.admit(cast(Entry, entry), self.core.log)
+        if not (self.core.abstains and is_own_recovery(cast(Entry, entry), self.settings.node)):
+            self.members.admit(cast(Entry, entry), self.core.log)
 
     async def read_committed(self, first: int, last: int) -> Sequence[Entry]:
         in_memory = self.core.log.slice(first, self.core.config.max_write_bytes, last)

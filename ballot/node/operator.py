@@ -13,6 +13,7 @@ import psycopg
 from ..ledger.client import Answer, LedgerClient
 from ..ledger.format.members import ANNOUNCED, NodeRecord
 from ..ledger.members import orders as members
+from ..ledger.members.changes import VOTERS_BEHIND
 from ..mail.address import BadAddress, normal_address
 from ..mail.bounce import Bounce
 from ..projections.db.rows import Values, select
@@ -22,6 +23,7 @@ from .config import Settings
 CATCH_UP_POLL_S = 0.5
 ANNOUNCED_POLL_S = 0.05
 SIGNING_TIMEOUT_S = 15.0
+UNSIGNED = "a majority of the nodes did not sign for it"
 
 
 class OperatorError(Exception):
@@ -125,17 +127,17 @@ async def remove_node(settings: Settings, node: int) -> int:
 
 async def _change(client: LedgerClient, command: bytes) -> Answer:
     """Announces a change of members, and makes it when a majority has signed. Raises OperatorError."""
+    reason = UNSIGNED
     try:
         async with asyncio.timeout(SIGNING_TIMEOUT_S):
             while True:
                 answer = await client.order(command)
-                if answer.kind != ANNOUNCED:
+                if answer.kind != ANNOUNCED and answer.refusal != VOTERS_BEHIND:
                     return answer
+                reason = answer.detail or UNSIGNED
                 await asyncio.sleep(ANNOUNCED_POLL_S)
     except TimeoutError:
-        raise OperatorError(
-            "nothing has changed, because a majority of the nodes did not sign for it: run this command again"
-        ) from None
+        raise OperatorError(f"nothing has changed, because {reason}: run this command again") from None
 
 
 def _accepted(answer: Answer) -> Answer:

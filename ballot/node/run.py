@@ -128,7 +128,8 @@ def _noticing_loss(node: Node, asked_to_end: asyncio.Event) -> Iterator[None]:
 
 
 async def _work_while_sound(node: Node, watch: TableWatch, jobs: Sequence[_Job]) -> None:
-    """Jobs act on what the tables say. With wrong tables they would fill the log with nonsense."""
+    """Jobs act on what the tables say. With wrong or outdated tables they would fill the log with nonsense."""
+    await node.rejoin.done.wait()
     if not node.damage:
         async with asyncio.TaskGroup() as group:
             running = [group.create_task(job.run()) for job in jobs]

@@ -149,6 +149,20 @@ groups:
         annotations:
           summary: "the tables of {{ $labels.instance }} contradict its log, so it does not serve"
           runbook: docs/run/operations.md#ballottablesdamaged
+      - alert: BallotNodeRejoining
+        expr: 'ballot_ledger_alert{of="rejoining"} == 1'
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} started with an empty disk, and has not caught up"
+          runbook: docs/run/operations.md#ballotnoderejoining
+      - alert: BallotNodeStalled
+        expr: 'ballot_ledger_alert{of="stalled"} == 1'
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has stopped catching up, so its answers are outdated"
+          runbook: docs/run/operations.md#ballotnodestalled
       - alert: BallotEntriesSkipped
         expr: 'ballot_ledger_alert{of="skipped"} == 1'
         for: 0m

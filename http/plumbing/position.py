@@ -36,6 +36,7 @@ class Position:
         self.index = 0
         self.member = True
         self._damage = ""
+        self._rejoining = ""
         self._status: dict[str, Any] = {}
         self.is_ledger_gone = False
 
@@ -61,8 +62,11 @@ class Position:
             self.index = index
 
     async def refresh(self) -> None:
-        """Asks the ledger process, at most once in `FRESH_S`. If it does not answer, the last status stays."""
-        if monotonic() < self._asked + FRESH_S:
+        """Asks the ledger process, at most once in `FRESH_S`. If it does not answer, the last status stays.
+
+        While the node rejoins, every request asks, so that none is refused once it has finished.
+        """
+        if monotonic() < self._asked + FRESH_S and not self._rejoining:
             return
         self._asked = monotonic()
         try:
@@ -72,6 +76,7 @@ class Position:
             self.member, self.is_ledger_gone = status["member"], False
             self._status = status
             self._damage = status.get("damage", "")
+            self._rejoining = status.get("alerts", {}).get("rejoining", "")
         except (Unavailable, TimeoutError) as error:
             self.is_ledger_gone = isinstance(error, Unavailable)
             log.debug("no status from the ledger process", extra={"reason": str(error)})
@@ -83,8 +88,8 @@ class Position:
 
     def require_member(self) -> None:
         """Raises Refused(NotAMember) if this node was removed: its data is old. Raises Unavailable if it is wrong."""
-        if self._damage:
-            raise Unavailable(self._damage)
+        if reason := self._damage or self._rejoining:
+            raise Unavailable(reason)
         if not self.member:
             raise Refused("NotAMember", f"this node is no member of the cluster: it knows entries up to {self.index}")
 

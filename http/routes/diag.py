@@ -13,7 +13,7 @@ from redis.exceptions import RedisError
 
 from ...drills.report import DrillResult
 from ...ledger.errors import Unavailable
-from ...ledger.members.status import PeerStatus
+from ...ledger.members.status import PeerStatus, fault_of
 from ...projections.elections import queries
 from ..plumbing.describe import Media, Operation, Who, route
 from ..plumbing.limits import hold
@@ -124,6 +124,13 @@ class Diagnosis(Routes):
         except TimeoutError as error:
             raise Unavailable("this node's ledger process does not answer") from error
 
+    async def _fault_of(self, node: int) -> str:
+        try:
+            async with asyncio.timeout(STATUS_TIMEOUT_S):
+                return fault_of(await self._services.deps.ledger.status_of(node))
+        except (Unavailable, TimeoutError):
+            return "does not answer"
+
     @route("GET /api/_diag/health", "anyone", current=False)
     async def health(self) -> Health:
         """Whether this node lives."""
@@ -142,12 +149,13 @@ class Diagnosis(Routes):
     async def monitor(self) -> Health:
         """For an uptime monitor: whether people can sign in and vote, and mail leaves.
 
-        It also fails if another node is missing, or a host could not mail an alarm to its admins. A gateway must ask
-        for readiness instead, because ballots can still be cast while mail or Redis is down.
+        It also fails if any voting node is missing, damaged, rejoining or stalled, or a host could not mail an alarm to
+        its admins. A gateway must ask for readiness instead, because ballots can still be cast in all these cases.
         """
         health, deps = await self.ready(), self._services.deps
-        if missing := PeerStatus.of(await self._status()).missing:
-            raise Refused("Unavailable", f"node {missing[0]} does not answer")
+        for voter in sorted(PeerStatus.of(await self._status()).voters):
+            if fault := await self._fault_of(voter):
+                raise Refused("Unavailable", f"node {voter} {fault}")
         if (file := self._settings.status_file) and (trouble := await asyncio.to_thread(host_trouble, file)):
             raise Refused("Unavailable", trouble)
         try:

@@ -18,6 +18,8 @@ from ..decision import Decision, Known, NewEvent, Refusal
 from ..format.entry import CLOCK_SET_BACK, Entry, encode_map
 from ..format.frame import frame
 from ..format.members import ANNOUNCED, ChangeRefused, Membership, MembershipError, membership_of
+from ..format.recovery import KIND as RECOVERED
+from ..format.recovery import nodes_in_words
 from ..format.succession import Succession, SuccessionError, handover_fields
 from ..peers.transport import Transport
 from ..raft.belief import Lie
@@ -32,6 +34,12 @@ log = logging.getLogger("ballot.node")
 
 _PREFIX = frame(KIND, b"", b"", b"", b"")[: -4 * 4]
 MAX_LAG = 1000
+VOTERS_BEHIND = "VotersBehind"
+
+
+def is_own_recovery(entry: Entry, node: int) -> bool:
+    """Checks whether `node` is the survivor of this recovery. After losing its disk, it gets the entry from a peer."""
+    return entry.kind == RECOVERED and entry.conf == Conf((node,))
 
 
 class Members:
@@ -44,6 +52,7 @@ class Members:
         self._announced: dict[tuple[int, int], Entry] = {}
         self._seen: tuple[int, int, int] = (0, 0, 0)
         self._told_removed = False
+        self._introduced: dict[int, Address] = {}
         self.current: Membership
 
     def restore(self, entries: Sequence[Entry]) -> None:
@@ -67,6 +76,11 @@ class Members:
         # Listen to a node until its removal is applied: its answer may be needed to commit the removal.
         in_force = self.at(log, applied)
         self._transport.follow(self._addresses([self.current, in_force]), in_force.was_removed)
+
+    def introduce(self, membership: Membership) -> None:
+        """Has the next `follow` connect to these members too, although this node's log does not have them yet."""
+        self._introduced = {node.id: address_of(node.address) for node in membership.nodes if node.address}
+        self._seen = (0, 0, 0)
 
     def at(self, log: RaftLog, index: int) -> Membership:
         """The members at entry `index`."""
@@ -130,7 +144,8 @@ class Members:
                 if node.address:
                     found.setdefault(node.id, address_of(node.address))
         # A new node knows only the first list at first. It must still talk to nodes that were added later.
-        told = {peer: at for peer, at in self._told.items() if not all(one.was_removed(peer) for one in lists)}
+        contacts = self._introduced | self._told
+        told = {peer: at for peer, at in contacts.items() if not all(one.was_removed(peer) for one in lists)}
         return {peer: at for peer, at in (found | told).items() if peer != self._node}
 
 
@@ -229,10 +244,15 @@ class MembershipDecider:
     def _unsafe(self, conf: Conf) -> Refusal | None:
         """Refuses a change after which no majority could be reached. Nobody could undo it."""
         there = {self._core.node, *self._connected()}
-        if has_majority(there, conf.voters):
-            return None
-        away = ", ".join(str(voter) for voter in conf.voters if voter not in there)
-        return Refusal("MembersRefused", f"no majority of the voters would be left while {away} cannot be reached")
+        if not has_majority(there, conf.voters):
+            away = ", ".join(str(voter) for voter in conf.voters if voter not in there)
+            return Refusal("MembersRefused", f"no majority of the voters would be left while {away} cannot be reached")
+        # A voter that is behind may have lost its disk. Then the others must be able to elect a leader without it.
+        assert self._core.leadership is not None
+        electors = self._core.leadership.caught_up()
+        if not has_majority(electors, conf.voters):
+            return Refusal(VOTERS_BEHIND, f"{nodes_in_words(set(conf.voters) - electors)} must catch up first")
+        return None
 
     def _change(self, kind: str, after: Membership, ordered: dict[str, Any]) -> Decision:
         """Announces the new list, or puts it in force if the old members have signed an announcement that we know."""

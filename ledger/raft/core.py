@@ -13,6 +13,7 @@ from .belief import Belief, Lie
 from .config import Config, Random
 from .log import Durable, RaftLog
 from .messages import (
+    ABSTENTION,
     Append,
     AppendReply,
     AskRead,
@@ -39,6 +40,7 @@ from .messages import (
 from .progress import UNLIMITED
 from .quorum import has_majority, is_lost
 from .replication import Leadership
+from .survey import Admission
 
 FOLLOWER, PRECANDIDATE, CANDIDATE, LEADER = "follower", "precandidate", "candidate", "leader"
 
@@ -72,6 +74,9 @@ class RaftCore:
         self.applied = 0  # The highest index that the caller has applied.
         self._applied_out = 0  # The highest index that the caller was told to apply.
 
+        self.is_surveying = (
+            False  # The caller sets this if the disk is empty. The node then takes no part until `join`.
+        )
         self.role = FOLLOWER
         self.leader = 0  # The leader of this term, or 0 if none is known.
         self.leadership: Leadership | None = None  # The state of replication, while this node leads.
@@ -94,7 +99,19 @@ class RaftCore:
         self._unwritten_ticks = 0  # Ticks since the last write began. A new commit index alone is written lazily.
         self._reset_timer()
 
+    @property
+    def abstains(self) -> bool:
+        """Whether this node may still lack entries that it acknowledged before it lost its disk (rule R10)."""
+        return self.vote == ABSTENTION and self.log.term(self.log.durable) < self.term
+
     # -- inputs
+
+    def join(self, admission: Admission) -> None:
+        """Ends the survey of a node that started with an empty disk."""
+        self.is_surveying = False
+        self._become_follower(admission.term, 0)
+        if admission.abstains:
+            self.vote = ABSTENTION
 
     def tick(self) -> None:
         self._unwritten_ticks += 1
@@ -103,11 +120,13 @@ class RaftCore:
         self.write_ticks += self._flight is not None
         if self.leadership is not None:
             self.leadership.tick()
-        elif self._elapsed >= self._timeout and self.log.may_lead(self.node, self.commit):
+        elif self._elapsed >= self._timeout and self._may_campaign():
             self._precampaign()
 
     def step(self, message: Message) -> None:
         """Takes a message from another member, or from itself when a write is done. Raises Halt, Lie."""
+        if self.is_surveying:
+            return
         if message.sender != self.node and not self.belief.admits(message, self.term, self.leader):
             if self.leader == message.sender:
                 self.leader = 0
@@ -136,7 +155,7 @@ class RaftCore:
                 self.leadership.read(message.read, message.sender)
             case ReadReply():
                 self.out.reads.append((message.read, message.index))
-            case TimeoutNow() if not self.leadership and self.log.may_lead(self.node, self.commit):
+            case TimeoutNow() if not self.leadership and self._may_campaign():
                 self._campaign(transfer=True)
 
     def propose(self, payloads: Sequence[object]) -> list[Ticket]:
@@ -280,7 +299,8 @@ class RaftCore:
     def _become_follower(self, term: int, leader: int) -> None:
         """Keeps the vote of this term: otherwise the node could vote twice (trap 2)."""
         if term > self.term:
-            self.term, self.vote = term, 0
+            self.vote = ABSTENTION if self.abstains else 0
+            self.term = term
         self.role, self.leader = FOLLOWER, leader
         self.leadership = None
         self._reset_timer()
@@ -290,6 +310,9 @@ class RaftCore:
         self._become_follower(self.term, 0)
 
     # -- elections
+
+    def _may_campaign(self) -> bool:
+        return not self.is_surveying and not self.abstains and self.log.may_lead(self.node, self.commit)
 
     def _precampaign(self) -> None:
         """Asks the others whether it could win, before it starts a new term."""
@@ -316,7 +339,8 @@ class RaftCore:
 
     def _on_prevote(self, message: PreVote) -> None:
         """Writes nothing and changes no timer, because a pre-vote promises nothing (trap 17)."""
-        granted = message.term > self.term and not self._hears_leader() and self.log.reaches_no_further_than(message)
+        free = message.term > self.term and not self._hears_leader() and not self.abstains
+        granted = free and self.log.reaches_no_further_than(message)
         term = message.term if granted else self.term
         self._after.append(PreVoteReply(self.node, message.sender, term, granted))
 

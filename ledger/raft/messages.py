@@ -1,7 +1,7 @@
 """The messages between Raft nodes, and what the core tells `ledger/node.py` to do.
 
 Node ids are positive numbers and never used again. A message has its sender's `term` (a pre-vote: the term in which it
-would be a candidate). The rules R1 to R9 are in docs/develop/architecture.md.
+would be a candidate). The rules R1 to R10 are in docs/develop/architecture.md.
 """
 
 from collections.abc import Sequence
@@ -139,6 +139,10 @@ MESSAGES: tuple[type[Message], ...] = (
     TimeoutNow,
     Committed,
 )
+
+
+ABSTENTION = 2**63 - 1
+"""Stored in place of a vote by a node that must not vote in this term. No node has this id."""
 
 
 class HardState(Struct, frozen=True):

@@ -33,6 +33,11 @@ class Progress:
             self.next = self.match + 1
         self.probing, self.inflight, self.fetching, self.silent = True, 0, False, 0
 
+    def forget_match(self) -> None:
+        """Forgets what the follower has stored. The leader does not slow down for it until it answers again."""
+        self.match = 0
+        self.still = UNLIMITED
+
 
 class Pace:
     """Slows the leader down for a slow follower, so that it can catch up even under full load (trap 27 in

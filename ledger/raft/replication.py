@@ -232,10 +232,15 @@ class Leadership:
             self.core.step_down()
 
     def unreachable(self, peer: int) -> None:
-        """The connection to `peer` broke. Messages on their way may be lost."""
+        """Handles a broken connection. Messages on their way may be lost, and `peer` may return with an older disk."""
         progress = self.peers.get(peer)
         if progress is not None:
             progress.probe()
+            progress.forget_match()
+
+    def caught_up(self) -> set[int]:
+        """Returns the nodes that are known to have an entry of this term. None of them abstains."""
+        return {self.core.node, *(peer for peer, progress in self.peers.items() if progress.match >= self.first_index)}
 
     # -- heartbeats, quorum check, reads
 

@@ -3,7 +3,7 @@ docs/develop/architecture.md).
 
 It has the node's id, how often it has started, its term and vote, and the index and hash of the last entry on the disk.
 It may be behind the database, but never ahead. So if the database is behind the file, it has lost something, and the
-node must not vote under its number any more. If the database has another entry at this place, it was changed.
+node must not go on from that database. If the database has another entry at this place, it was changed.
 """
 
 import os
@@ -69,8 +69,8 @@ class StateFile:
         if term < state.term or last_index < state.last_index or vote_lost:
             raise Amnesia(
                 f"the database stands at term {term}, vote {vote}, entry {last_index}, behind what this node promised "
-                f"(term {state.term}, vote {state.vote}, entry {state.last_index}): it was wiped or restored, and must "
-                "rejoin the cluster under a new node id"
+                f"(term {state.term}, vote {state.vote}, entry {state.last_index}): it was wiped or restored. If at least "
+                "two other nodes are sound, empty both its database and its state folder, and start it again"
             )
         state.incarnation += 1
         state.term, state.vote, state.last_index, state.last_hash = term, vote, last_index, last_hash

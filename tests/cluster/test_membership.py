@@ -21,6 +21,7 @@ from tests.support.ledgers import (
     record,
     refused,
     registration,
+    rejoins_when_emptied,
     remove,
     running,
     status,
@@ -70,6 +71,8 @@ async def test_a_node_joins_and_the_old_leader_leaves_while_people_register(thre
         await checkpoint_covers(node, load.acknowledged[-1])
         every_checkpoint_is_by_the_members_of_its_time(node)
     await those_who_are_left_stand_in_for_each_other(three)
+    for node in (others[0], newcomer):  # The settings of both name a node that is gone.
+        await rejoins_when_emptied(three, node)
 
 
 async def knows_that_it_was_removed(node: ClusterNode) -> None:
@@ -99,7 +102,7 @@ async def test_a_wiped_node_is_refused_and_comes_back_under_a_new_id(three: Clus
         await asyncio.to_thread(wipe, wiped)
         wiped.start_ledger()
         await until(lambda: not wiped.ledger_pid)
-        assert "must rejoin the cluster under a new node id" in wiped.log.read_text()
+        assert "empty both its database and its state folder" in wiped.log.read_text()
         await remove(three, leader, wiped)
         newcomer = await asyncio.to_thread(three.join)
         await add(three, leader, newcomer)

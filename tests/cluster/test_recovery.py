@@ -29,6 +29,7 @@ from tests.support.ledgers import (
     operate,
     refused,
     registration,
+    rejoins_when_emptied,
     running,
     status,
     submitted,
@@ -139,6 +140,10 @@ def test_a_survivor_goes_on_alone_and_new_nodes_join_it() -> None:
         survivor, acknowledged, last = await loses_its_majority(cluster)
         await recovers(survivor, last)
         await lives_on(cluster, survivor, last)
+        peers = [f"{node.number}={':'.join(map(str, node.settings.listen))}" for node in cluster.nodes]
+        survivor.environment["BALLOT_PEERS"] = ",".join(peers)
+        for node in cluster.nodes[:2]:
+            await rejoins_when_emptied(cluster, node)
         log = await logs_agree(cluster.nodes)
         assert set(acknowledged) <= {index for index, _ in log}
         for node in cluster.nodes:

@@ -1,6 +1,7 @@
 """Clusters of ledger processes without HTTP servers, what is recorded on them, and what an operator does to them."""
 
 import asyncio
+import shutil
 import subprocess
 import sys
 import time
@@ -255,3 +256,23 @@ def wipe(node: ClusterNode) -> None:
     with psycopg.connect(node.settings.dsn, autocommit=True) as connection:
         connection.execute("drop schema public cascade")
         connection.execute("create schema public")
+
+
+def empty_volumes(node: ClusterNode) -> None:
+    """Kills a node's ledger process, and leaves it nothing but its keys and settings."""
+    node.kill_ledger()
+    wipe(node)
+    shutil.rmtree(node.settings.state)
+
+
+async def rejoins_when_emptied(cluster: Cluster, node: ClusterNode) -> None:
+    async def has_rejoined() -> bool:
+        state = await status(node)
+        return state["applied"] >= len(log) and not state["alerts"]
+
+    log = await logs_agree(cluster.nodes)
+    await asyncio.to_thread(empty_volumes, node)
+    node.start_ledger()
+    await answers(node)
+    await until(has_rejoined)
+    assert (await logs_agree(cluster.nodes))[: len(log)] == log

@@ -52,6 +52,7 @@ class Bench:
         self.peers: dict[int, Address] = {}
         self.connected = [2, 3, 4]
         self.match = {4: 1}
+        self.behind = set()
         self.commit = 1
         transport = SimpleNamespace(follow=self._follow)
         self.clock = Clock(0)
@@ -72,7 +73,8 @@ class Bench:
 
     @property
     def leadership(self) -> Any:
-        return SimpleNamespace(peers={node: SimpleNamespace(match=match) for node, match in self.match.items()})
+        peers = {node: SimpleNamespace(match=match) for node, match in self.match.items()}
+        return SimpleNamespace(peers=peers, caught_up=lambda: {1, *self.connected} - self.behind)
 
     def _follow(self, peers: dict[int, Address], was_removed: Callable[[int], bool]) -> None:
         self.peers, self.was_removed = peers, was_removed

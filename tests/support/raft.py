@@ -170,6 +170,8 @@ class Cluster:
 
     def unreachable(self, node_id: int, peer: int) -> None:
         self._input(node_id, lambda core: core.unreachable(peer))
+        if node_id in self.nodes:
+            self.nodes[node_id].seen_match.pop(peer, None)
 
     def persist(self, node_id: int) -> None:
         """The node's write succeeds, and the node hears of it."""

@@ -38,3 +38,10 @@ def test_a_clock_that_is_nearly_right_is_not_off_by_minus_zero():
         for (const correction of [-20, 0, -1260, 340])
           console.log(JSON.stringify(offsetText({ ledger: { clock: { correction_us: correction } } }, "en")));
     """) == [f"{figure}\N{NO-BREAK SPACE}ms" for figure in ("0", "0", "-1.3", "0.3")]
+
+
+def test_a_node_with_a_damaged_or_emptied_disk_raises_an_alarm():
+    assert evaluate(f"""{NODES}
+        for (const name of ["tables", "rejoining", "stalled"])
+          print([seen(1, "leader"), seen(2, "follower", {{ ledger: {{ ...ledger, alerts: {{ [name]: "why" }} }} }})]);
+    """) == [[["damaged", 2]], [["rejoining", 2]], [["stalled", 2]]]

@@ -61,6 +61,9 @@ const WHOLE = [
 
 /** @type {[string, (node: Seen, nodes: Seen[]) => boolean][]} */
 const OWN = [
+  ["damaged", ({ ledger }) => Boolean(ledger.alerts?.tables)],
+  ["rejoining", ({ ledger }) => Boolean(ledger.alerts?.rejoining)],
+  ["stalled", ({ ledger }) => Boolean(ledger.alerts?.stalled)],
   ["outside", ({ ledger }) => !ledger.member],
   ["behind", ({ ledger }, nodes) => newest(nodes) - ledger.applied > MOST_BEHIND],
   ["unsigned", ({ ledger }) => ledger.applied - ledger.checkpoint > MOST_BEHIND],

@@ -144,6 +144,12 @@ def test_a_change_that_would_leave_no_majority_is_refused(bench: Bench) -> None:
     assert bench.change(remove(3)).conf.voters == (1, 2), "the one that is away may go"
 
 
+def test_a_sound_voter_stays_while_another_may_be_rejoining(bench: Bench) -> None:
+    bench.behind = {3}
+    assert refused(bench.decide(remove(2))) == "VotersBehind: node 3 must catch up first"
+    assert bench.change(remove(3)).conf.voters == (1, 2), "the one that is behind may go"
+
+
 @pytest.mark.parametrize(
     "command",
     [

@@ -68,7 +68,7 @@ def test_a_vote_committed_just_before_a_crash_is_no_amnesia(path: Path) -> None:
     ids=["wiped", "an entry lost", "term lost", "older backup", "vote lost", "another vote"],
 )
 def test_a_database_behind_the_file_is_refused(path: Path, term: int, vote: int, last: int) -> None:
-    with pytest.raises(Amnesia, match="new node id"):
+    with pytest.raises(Amnesia, match="wiped or restored"):
         begin(path, term, vote, last)
     assert begin(path, 5, 2, 100) == 2
 

@@ -1,0 +1,99 @@
+"""One node of three loses its disk, or gets an older one. No ballot is lost, and the node heals by itself."""
+
+import asyncio
+import shutil
+import subprocess
+
+import pytest
+
+from tests.support.ledgers import answers, empty_volumes, logs_agree, rejoins_when_emptied
+from tests.support.town import FAILOVER, running_town
+from tests.support.waiting import until
+
+pytestmark = pytest.mark.cluster
+
+
+@pytest.fixture(scope="module")
+def trio():
+    yield from running_town(**FAILOVER)
+
+
+async def leader_first(town):
+    leader = await town.leader()
+    return sorted(town.cluster.nodes, key=lambda node: node.number != leader)
+
+
+async def until_it_says(town, node, route, words):
+    async def says():
+        return words.encode() in (await town.ask("GET", f"/api/_diag/{route}", node=node.number - 1)).body
+
+    await until(says)
+
+
+async def until_all_are_sound(town):
+    for node in town.cluster.nodes:
+        await until_it_says(town, node, "monitor", '"ready"')
+    await logs_agree(town.cluster.nodes)
+    assert await town.agrees()
+
+
+async def test_ballots_survive_when_one_of_their_two_copies_is_emptied_while_the_other_is_offline(trio):
+    voters = [await trio.voter() for _ in range(3)]
+    election = await trio.opened(voters)
+    for voter in voters:
+        await trio.ready_to_cast(voter, election, (1,))
+    leader, emptied, lagging = await leader_first(trio)
+    lagging.kill_ledger()
+    for voter in voters:
+        await voter.accept(election, (await trio.cast(voter, election)).json())
+    leader.kill_ledger()
+    await asyncio.to_thread(empty_volumes, emptied)
+    for node in (lagging, emptied):
+        node.start_ledger()
+
+    await until_it_says(trio, emptied, "ready", f"waits for an answer from node {leader.number}")
+    await until_it_says(trio, lagging, "health", "precandidate")
+    assert (await trio.status(emptied.number))["term"] == 0
+
+    leader.start_ledger()
+    await until_all_are_sound(trio)
+    assert await trio.cast_count(election.id) == len(voters)
+    leader.kill_ledger()  # Now the count needs the vote and the trustee key of the emptied node.
+    await trio.counted(election.id)
+    leader.start_ledger()
+    await until_all_are_sound(trio)
+    await trio.attested(election.id)
+    assert (await trio.audit()).passed
+
+    await rejoins_when_emptied(trio.cluster, lagging)  # By now, the ballots' private parts are erased.
+    await until_all_are_sound(trio)
+
+
+def with_volumes_offline(node, action):
+    node.kill_ledger()
+    node.postgres.stop()
+    for name in ("postgres", "state"):
+        action(node.folder / name, node.folder / f"{name}.snapshot")
+    node.postgres.start()
+    node.start_ledger()
+
+
+def take_snapshot(volume, snapshot):
+    subprocess.run(["cp", "--archive", volume, snapshot], check=True)
+
+
+def restore_snapshot(volume, snapshot):
+    shutil.rmtree(volume)
+    snapshot.rename(volume)
+
+
+async def test_a_follower_that_is_rolled_back_under_a_running_leader_catches_up(trio):
+    _, follower, _ = await leader_first(trio)
+    await asyncio.to_thread(with_volumes_offline, follower, take_snapshot)
+    await until_all_are_sound(trio)
+    await trio.account(password=True)
+    log = await logs_agree(trio.cluster.nodes)
+    await asyncio.to_thread(with_volumes_offline, follower, restore_snapshot)
+    await answers(follower)
+    assert (await logs_agree(trio.cluster.nodes))[: len(log)] == log
+    await until_all_are_sound(trio)
