@@ -7,9 +7,12 @@ which only a scenario builds.
 from collections.abc import Mapping
 
 from ballot.ledger.commands.queue import CommandQueue
+from ballot.ledger.raft.core import RaftCore
+from ballot.ledger.raft.replication import Leadership
+from ballot.ledger.raft.survey import Survey
 from ballot.projections.engine.leader_view import LeaderView
 from ballot.voting.rules import check
-from tests.support.guards import Guard, always, instead
+from tests.support.guards import Guard, always, instead, never, without
 from tests.support.scenario_guards import GUARDS
 
 TRAPS = (
@@ -27,4 +30,13 @@ BUGS: Mapping[str, Guard] = {name: GUARDS[name][0].mark.args[0] for name in TRAP
         CommandQueue._decide_one, (instead("Verdict(last.term, last.index, False", f"{APPLIED}, False"),)
     ),
     "void-entries-count": Guard(check, (instead("violation(view, entry)", "None"),)),
+    "empty-node-listens-at-once": Guard(RaftCore.step, (never("is_surveying"),)),
+    "empty-node-asks-one-peer": Guard(Survey.admission, (instead("None if self.awaited else ", ""),)),
+    "empty-node-keeps-the-term": Guard(Survey.admission, (instead("term + 1, abstains=True", "term, abstains=True"),)),
+    "empty-node-votes": Guard(RaftCore.join, (never("abstains"),)),
+    "empty-node-campaigns": Guard(RaftCore._may_campaign, (always("abstains"),)),
+    "abstention-ends-with-the-term": Guard(RaftCore._become_follower, (never("abstains"),)),
+    "removed-voter-is-awaited": Guard(Survey.learn_voters, (never("index"),)),
+    "sound-voter-is-removed": Guard(Leadership.caught_up, (always("match"),)),
+    "match-outlasts-the-connection": Guard(Leadership.unreachable, (without("forget_match"),)),
 }

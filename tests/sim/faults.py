@@ -179,6 +179,8 @@ class Faults:
         if not leader.up or leader.core.leadership is None:
             return
         kind, conf = self._changed(leader.core.log.conf)
+        if not self._is_safe(leader, conf):
+            return
         try:
             (ticket,) = leader.core.propose([conf_draft(kind, conf)])
         except (NotLeader, Overloaded, ConfRefused):
@@ -193,6 +195,10 @@ class Faults:
         self.world.moved(leader)
         gone = set(self.world.nodes) - set(conf.everyone)
         self.world.at(self.world.around(40.0), self._retire, gone, (ticket.index, ticket.term))
+
+    def _is_safe(self, leader: Node, conf: Conf) -> bool:
+        """While disks keep what they were given, the core must cope with any change that it accepts."""
+        return True
 
     def _changed(self, conf: Conf) -> tuple[str, Conf]:
         voters, learners, rng = conf.voters, conf.learners, self.world.rng

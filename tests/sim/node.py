@@ -127,6 +127,7 @@ class Node(Watched):
         self.tables = Tables(opening)
         self.up = self.retired = self.waiting_turn = False
         self.epoch = 0
+        self.lost_commit = 0  # How many entries were committed when its disk was last damaged.
         self.paused_until = 0.0
         self.slow = 1.0
         self.drift, self.offset_us = 0.0, 0

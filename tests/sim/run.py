@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from tests.sim.bugs import BUGS
 from tests.sim.clients import Clients
+from tests.sim.disk_faults import DiskFaults
 from tests.sim.ending import holding
 from tests.sim.faults import Faults
 from tests.sim.liar import Liar
@@ -17,6 +18,8 @@ from tests.sim.world import World
 from tests.support.invariants import require
 
 SETTLE_STEPS, SETTLE_ROUNDS = 50, 240
+DISK_FAULTS_EVERY = 3
+"""Every third seed also damages disks."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +38,7 @@ def run_seed(seed: int, steps: int, *, bug: str = "", tell: Callable[[str], None
         world = World(rng, draw(rng), tell)
         failure = where = ""
         try:
-            _play(world, steps)
+            _play(world, steps, DiskFaults if seed % DISK_FAULTS_EVERY == 0 else Faults)
         except Exception as error:
             failure = f"{type(error).__name__}: {error} (step {world.steps}, time {world.now:.1f})"
             where = traceback.format_exc()
@@ -43,9 +46,10 @@ def run_seed(seed: int, steps: int, *, bug: str = "", tell: Callable[[str], None
     return Outcome(seed, _totals(world), failure, where)
 
 
-def _play(world: World, steps: int) -> None:
+def _play(world: World, steps: int, kind_of_faults: type[Faults]) -> None:
     clients = Clients(world)
-    faults, liar = Faults(world, clients), Liar(world)
+    faults = kind_of_faults(world, clients)
+    liar = Liar(world)
     world.run(steps)
     faults.end()
     clients.finish()

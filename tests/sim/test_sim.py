@@ -13,7 +13,10 @@ from tests.sim.run import run_seed
 
 SEEDS, STEPS = 150, 2000
 MOST_SEEDS_FOR_A_BUG = 400
-HAPPENS = ("elections", "crashes", "lost writes", "truncations", "configurations", "acknowledged", "refusals")
+HAPPENS = (
+    *("elections", "crashes", "lost writes", "truncations", "configurations", "acknowledged", "refusals"),
+    *("wipes", "rollbacks", "abstentions"),
+)
 
 
 @pytest.mark.slow

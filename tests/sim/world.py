@@ -7,7 +7,7 @@ import math
 import random
 from collections import Counter
 from collections.abc import Callable, Sequence
-from heapq import heappop, heappush
+from heapq import heapify, heappop, heappush
 from typing import Any, cast
 
 from ballot.ledger.clock import Sample
@@ -45,6 +45,7 @@ class World:
         self.lead: Callable[[Node], None] = lambda node: None
         self.leader_known: Callable[[], None] = lambda: None
         self.crashed: Callable[[Node], None] = lambda node: None
+        self.started: Callable[[Node], None] = lambda node: None
         self._events: list[Event] = []
         self._pushed = 0
         self._changes: dict[bytes, Sequence[Put]] = {}
@@ -82,6 +83,7 @@ class World:
 
     def start(self, node: Node) -> None:
         node.start(self.profile.config)
+        self.started(node)
         self.tell(f"{node.id} starts at term {node.core.term}, log to {node.core.log.last_index}")
         self.at(self.random(), self._on_tick, node, node.epoch)
         self.turn(node)
@@ -313,9 +315,21 @@ class World:
             self.checks.match(node, message.sender)
         self.moved(node)
 
+    def disconnect(self, node: Node) -> None:
+        """Closes the connections of a node that is down: its peers notice, and what was on its way is lost."""
+        self._events[:] = [
+            event
+            for event in self._events
+            if not (isinstance(event[3], Message) and node.id in (event[3].sender, event[3].to))
+        ]
+        heapify(self._events)
+        for peer in self.nodes.values():
+            self.unreachable(peer, node.id)
+
     def unreachable(self, node: Node, peer: int) -> None:
         if node.up:
             node.core.unreachable(peer)
+            node.seen_match.pop(peer, None)
             self.turn(node)
 
 

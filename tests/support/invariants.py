@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
 from ballot.ledger.raft.core import CANDIDATE, RaftCore
-from ballot.ledger.raft.messages import AppendReply, Conf, Message, Record, Vote, VoteReply, Write
+from ballot.ledger.raft.messages import ABSTENTION, AppendReply, Conf, Message, Record, Vote, VoteReply, Write
 
 if TYPE_CHECKING:
     from tests.support.disk import Disk
@@ -67,6 +67,16 @@ class Checks:
         self._leaders: dict[int, int] = {}
         self._votes: dict[tuple[int, int], int] = {}
         self._granted: dict[tuple[int, int], int] = {}
+        self._lost_disks: dict[int, Disk[Any]] = {}
+
+    def losing_disk(self, node: Watched) -> None:
+        """Keeps the disk that a node is about to lose, because answers that rest on it may still be on their way."""
+        self._lost_disks[node.id] = node.disk
+        # A vote that nobody was told of binds nobody.
+        self._votes = {key: vote for key, vote in self._votes.items() if key[0] != node.id or key in self._granted}
+
+    def _disks(self, node: int) -> list[Disk[Any]]:
+        return [disk for disk in (self._nodes[node].disk, self._lost_disks.get(node)) if disk is not None]
 
     # -- what a node hands out
 
@@ -75,7 +85,7 @@ class Checks:
         old, new = node.disk.hard, write.hard
         require(new.term >= old.term, f"node {node.id}: durable term falls from {old.term} to {new.term}")
         require(new.commit >= old.commit, f"node {node.id}: durable commit falls from {old.commit} to {new.commit}")
-        if new.vote:
+        if new.vote not in (0, ABSTENTION):
             given = self._votes.setdefault((node.id, new.term), new.vote)
             require(given == new.vote, f"node {node.id} votes for {given} and {new.vote} in term {new.term}")
         if write.truncate_from:
@@ -189,10 +199,11 @@ class Checks:
             return
         require(match > before, f"match of node {peer} falls from {before} to {match}")
         node.seen_match[peer] = match
-        disk = self._nodes[peer].disk
-        require(disk.hard.term >= node.core.term, f"node {peer} cannot have answered in term {node.core.term} yet")
-        if disk.hard.term == node.core.term:
-            holds = len(disk.entries) >= match and disk.entries[match - 1].term == node.core.log.term(match)
+        disks = self._disks(peer)
+        term = max(disk.hard.term for disk in disks)
+        require(term >= node.core.term, f"node {peer} cannot have answered in term {node.core.term} yet")
+        if term == node.core.term:
+            holds = any(_holds(disk.entries, match, node.entry(match).hash) for disk in disks)
             require(holds, f"leader {node.id} takes entry {match} for held by node {peer}")
 
     def _commit(self, node: Watched) -> None:
@@ -219,7 +230,7 @@ class Checks:
     def _majority(self, node: Watched, index: int) -> None:
         """Newly committed: on the disks of more than half of the voters."""
         voters, wanted = node.core.log.conf.voters, node.entry(index).hash
-        holding = [voter for voter in voters if _holds(self._nodes[voter].disk.entries, index, wanted)]
+        holding = [voter for voter in voters if any(_holds(disk.entries, index, wanted) for disk in self._disks(voter))]
         enough = 2 * len(holding) > len(voters)
         require(enough, f"node {node.id} commits {index}, durable on {holding} of {list(voters)} only")
 
