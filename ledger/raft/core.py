@@ -74,9 +74,7 @@ class RaftCore:
         self.applied = 0  # The highest index that the caller has applied.
         self._applied_out = 0  # The highest index that the caller was told to apply.
 
-        self.is_surveying = (
-            False  # The caller sets this if the disk is empty. The node then takes no part until `join`.
-        )
+        self.is_surveying = False  # The caller sets this if the disk is empty. The node is then idle until `join`.
         self.role = FOLLOWER
         self.leader = 0  # The leader of this term, or 0 if none is known.
         self.leadership: Leadership | None = None  # The state of replication, while this node leads.

@@ -31,7 +31,6 @@ BUGS: Mapping[str, Guard] = {name: GUARDS[name][0].mark.args[0] for name in TRAP
     ),
     "void-entries-count": Guard(check, (instead("violation(view, entry)", "None"),)),
     "empty-node-listens-at-once": Guard(RaftCore.step, (never("is_surveying"),)),
-    "empty-node-asks-one-peer": Guard(Survey.admission, (instead("None if self.awaited else ", ""),)),
     "empty-node-keeps-the-term": Guard(Survey.admission, (instead("term + 1, abstains=True", "term, abstains=True"),)),
     "empty-node-votes": Guard(RaftCore.join, (never("abstains"),)),
     "empty-node-campaigns": Guard(RaftCore._may_campaign, (always("abstains"),)),

@@ -31,7 +31,7 @@ class DiskFaults(Faults):
             return
         world.crash(node)
         self._replace_disk(node, Disk(world.opening.entries, self._first), "wipes")
-        # A voter's last answers may arrive late. That is harder than on real servers, where they end with its connection.
+        # A voter's last answers may arrive late. On real servers, they end with its connection.
         if any(node.id not in conf.voters for conf in self._confs()):
             world.disconnect(node)
 
@@ -48,6 +48,12 @@ class DiskFaults(Faults):
         delay = world.around(6.0)
         world.at(delay, self._wipe, world.nodes[followers[-1]])
         world.at(delay + world.around(8.0), self._isolate, leader)
+
+    def _on_lead(self, node):
+        """Sometimes cuts off a new leader before an emptied node gets anything from it."""
+        super()._on_lead(node)
+        if any(peer.disk.last_index < peer.lost_commit for peer in self._up()) and self.world.random() < 0.4:
+            self._isolate(node, None)
 
     def _isolate(self, node, _):
         if self.world.profile.fault_every:

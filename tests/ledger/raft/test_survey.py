@@ -4,6 +4,7 @@ import pytest
 
 from ballot.ledger.raft.belief import MAX_TERM_STEP
 from ballot.ledger.raft.survey import Admission, Report, Survey
+from tests.support.guards import fails_without, instead
 
 FOUNDERS = (1, 2, 3)
 FIRST_START = Admission(0, abstains=False)
@@ -38,6 +39,7 @@ def test_a_founder_skips_a_term_in_which_it_may_have_voted():
     assert admission(Survey(1, FOUNDERS, ()), {2: empty(term=1), 3: empty()}) == Admission(2, abstains=False)
 
 
+@fails_without(Survey.admission, instead("None if self.awaited else ", ""))
 def test_an_emptied_voter_waits_for_every_other_however_long_it_takes():
     survey = Survey(1, FOUNDERS, ())
     assert admission(survey, {2: sound(is_leader=True)}, is_overdue=True) is None
