@@ -1,4 +1,4 @@
-"""Private parts that a node was not given.
+"""Private parts that a node was not given, or has lost.
 
 The leader leaves out what is erased. A dishonest one could leave out a ballot, so that nobody but itself has it. So a
 node takes an entry without its private part only if others have the entry already, and asks them for the part.
@@ -25,6 +25,10 @@ SILENT_S = 10.0
 """How long a node that did not answer is not asked again."""
 PATIENCE_S = 3.0
 """After this time, a leader that goes on with what nobody else has is not followed any more."""
+
+
+class BallotLost(Exception):
+    """A ballot cannot be published, because no node that answers can read it."""
 
 
 class PrivateParts:
@@ -67,6 +71,29 @@ class PrivateParts:
 
     async def complete(self, entries: Sequence[Entry]) -> Sequence[Entry]:
         """These entries, with the private parts that any other node still has."""
+        found = await self._fetch(entries)
+        if not found:
+            return entries
+        await self._table.keep_private([*found.values()])
+        log.info("other nodes gave private parts that the leader left out", extra={"count": len(found)})
+        return [found.get(entry.index, entry) for entry in entries]
+
+    async def read_ballots(self, indexes: Sequence[int]) -> list[bytes]:
+        """Reads the private parts of these casts, in this order, from another node where this one's are damaged.
+
+        Such a copy is not stored, because casts are erased once they are published. Raises BallotLost.
+        """
+        entries = await self._table.read_intact(indexes) if indexes else []
+        copies = await self._fetch(entries)
+        if copies:
+            log.error("ballots are damaged on this node's disk: using copies from others", extra={"count": len(copies)})
+        if lost := [entry.index for entry in _bare(entries) if entry.index not in copies]:
+            raise BallotLost(f"the ballot of entry {lost[0]} is damaged or missing, and no other node gave a copy")
+        ballots = {entry.index: entry.private or b"" for entry in (*entries, *copies.values())}
+        return [ballots[index] for index in indexes]
+
+    async def _fetch(self, entries: Sequence[Entry]) -> dict[int, Entry]:
+        """Asks the other nodes for the private parts that these entries lack. Returns the completed ones by index."""
         missing = {entry.index: entry for entry in _bare(entries)}
         found: dict[int, Entry] = {}
         while missing:
@@ -75,11 +102,7 @@ class PrivateParts:
                 break
             found |= {entry.index: entry for entry in given}
             missing = {index: entry for index, entry in missing.items() if index not in found}
-        if not found:
-            return entries
-        await self._table.keep_private([*found.values()])
-        log.info("other nodes gave private parts that the leader left out", extra={"count": len(found)})
-        return [found.get(entry.index, entry) for entry in entries]
+        return found
 
     async def answer(self, indexes: Any) -> list[tuple[int, bytes, bytes]]:
         """The private parts of these entries, as far as they still exist: (index, part, salt)."""

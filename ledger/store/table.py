@@ -20,7 +20,7 @@ from ..turns import in_turns
 from .lane import Lane, Statement, array
 from .statefile import UNKNOWN, StateFile
 from .takeover import WRITER_LOCK, take_over
-from .vault import Vault
+from .vault import Vault, VaultError
 
 log = logging.getLogger("ballot.table")
 
@@ -170,6 +170,11 @@ class LogTable:
         rows = await self._all(self._reader, _READ_SOME, (list(indexes),))
         return await in_turns(self._open, rows)
 
+    async def read_intact(self, indexes: Sequence[int]) -> list[Entry]:
+        """Reads like `read_some`, but leaves out any private part that cannot be decrypted."""
+        rows = await self._all(self._reader, _READ_SOME, (list(indexes),))
+        return await in_turns(self._open_intact, rows)
+
     async def read_private(self, indexes: Sequence[int]) -> list[Entry]:
         """Those of the entries that still have a private part, sorted."""
         rows = await self._all(self._reader, _READ_PRIVATE, (list(indexes),))
@@ -201,6 +206,13 @@ class LogTable:
             return entry
         plain = self._vault.open(sealed, u64(entry.index) + entry.private_digest)
         return parse(header, public, plain[SALT_BYTES:], plain[:SALT_BYTES])
+
+    def _open_intact(self, row: tuple[bytes, bytes, bytes | None]) -> Entry:
+        try:
+            return self._open(row)
+        except VaultError:
+            header, public, _ = row
+            return parse(header, public)
 
     async def _all(self, connection: Any, query: Any, values: Sequence[Any] = ()) -> list[Any]:
         async with self._reading:

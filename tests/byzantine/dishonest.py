@@ -22,9 +22,9 @@ from ballot.ledger.format.entry import Entry, decode_map, encode_map, to_wire
 from ballot.ledger.format.frame import frame
 from ballot.ledger.members.changes import Members
 from ballot.ledger.peers import codec, transport
+from ballot.ledger.private_parts import PrivateParts
 from ballot.ledger.raft.core import RaftCore
 from ballot.ledger.raft.messages import Append, Message
-from ballot.ledger.store.table import LogTable
 from ballot.projections.engine.machine import ElectionMachine
 from ballot.schemes.blind.projections import attesting, publishing
 from ballot.schemes.blind.voting import board
@@ -53,11 +53,11 @@ def own_keys() -> list[Any]:
 
 
 async def steps(
-    connection: AsyncConnection[Any], table: LogTable, election: publishing.ToPublish
+    connection: AsyncConnection[Any], parts: PrivateParts, election: publishing.ToPublish
 ) -> AsyncGenerator[c.Command, None]:
-    async for command in honest(connection, table, election):
+    async for command in honest(connection, parts, election):
         if isinstance(command, c.PublishBallots) and len(command.ballots) > REPLACED:
-            opening = (await table.read(election.opened_at, election.opened_at))[0]
+            opening = (await parts._table.read(election.opened_at, election.opened_at))[0]
             registrar = opening.private_fields["registrars"][0]
             made = await asyncio.to_thread(mint, election.definition, election.eid, registrar)
             bodies = sorted([*command.ballots[REPLACED:], *made], key=lambda body: hashlib.sha256(body).digest())

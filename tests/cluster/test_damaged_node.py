@@ -6,6 +6,7 @@ import subprocess
 
 import pytest
 
+from tests.support.api.stored import query
 from tests.support.ledgers import answers, empty_volumes, logs_agree, rejoins_when_emptied
 from tests.support.town import FAILOVER, running_town
 from tests.support.waiting import until
@@ -67,6 +68,26 @@ async def test_ballots_survive_when_one_of_their_two_copies_is_emptied_while_the
 
     await rejoins_when_emptied(trio.cluster, lagging)  # By now, the ballots' private parts are erased.
     await until_all_are_sound(trio)
+
+
+@pytest.mark.parametrize("scheme", ["blind", "open"])
+async def test_the_count_finishes_although_ballots_are_damaged_on_the_leader(trio, scheme):
+    voters = [await trio.voter() for _ in range(6)]
+    election = await trio.open_for([voter.account.email for voter in voters], scheme=scheme)
+    casts = [await trio.vote(voter, await voter.fetch_election(election)) for voter in voters]
+    await trio.all_applied()
+    leader, *_ = await leader_first(trio)
+    # The node's own sample reads the first and the last two.
+    damage = f"""
+        alter table ledger_private disable trigger user;
+        update ledger_private set sealed = 'rotten' where index = {casts[2]};
+        delete from ledger_private where index = {casts[3]};
+        alter table ledger_private enable trigger user"""
+    query(leader, damage)
+    await trio.counted(election)
+    await trio.attested(election)
+    assert await trio.cast_count(election) == len(voters)
+    assert (await trio.audit()).passed
 
 
 def with_volumes_offline(node, action):

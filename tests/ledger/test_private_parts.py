@@ -10,7 +10,7 @@ from ballot.ledger import private_parts
 from ballot.ledger.decision import NewEvent
 from ballot.ledger.format.entry import Entry, encode_map, parse
 from ballot.ledger.peers.transport import PeerLost
-from ballot.ledger.private_parts import MAX_ANSWER_BYTES, PrivateParts
+from ballot.ledger.private_parts import MAX_ANSWER_BYTES, BallotLost, PrivateParts
 from ballot.ledger.raft.belief import Belief
 from ballot.ledger.raft.core import RaftCore
 from ballot.ledger.raft.messages import Append, Conf, Heartbeat
@@ -32,6 +32,9 @@ class Table:
 
     async def read_private(self, indexes: Sequence[int]) -> list[Entry]:
         return [self.held[index] for index in sorted(indexes) if index in self.held]
+
+    async def read_intact(self, indexes):
+        return [self.held.get(entry.index, entry) for entry in BARE if entry.index in indexes]
 
     async def keep_private(self, entries: Sequence[Entry]) -> None:
         self.held |= {entry.index: entry for entry in entries}
@@ -96,6 +99,15 @@ async def test_a_node_gets_from_others_what_the_leader_left_out() -> None:
     assert await asking.complete(BARE) == [BARE[0], BARE[1], WHOLE[2]], "the other part is erased everywhere"
     assert own.held == {WHOLE[2].index: WHOLE[2]}
     assert await asking.complete(WHOLE) is WHOLE
+
+
+async def test_a_lost_ballot_is_read_from_another_node_and_never_replaced_by_nothing():
+    indexes = [WHOLE[2].index, WHOLE[1].index]
+    own = Table(WHOLE[2:])
+    other = node(Peers(), Table(WHOLE))
+    assert await node(Peers(private3=other.answer), own).read_ballots(indexes) == [b"two", b"one"]
+    with pytest.raises(BallotLost, match=f"entry {WHOLE[1].index} "):
+        await node(Peers(), own).read_ballots(indexes)
 
 
 @pytest.mark.parametrize("lie", [7, [7], [[3, b"another", b"s" * 32]], [[3, None, b""]], [[99, b"", b""]]])

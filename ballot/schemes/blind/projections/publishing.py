@@ -11,8 +11,8 @@ from psycopg import AsyncServerCursor
 from psycopg.rows import scalar_row
 
 from ....ledger.node import Node
+from ....ledger.private_parts import PrivateParts
 from ....ledger.raft.quorum import majority
-from ....ledger.store.table import LogTable
 from ....projections.db.rows import Connection, column
 from ....projections.jobs.duty import DueElection, Duty
 from ....voting import commands as c
@@ -59,7 +59,9 @@ class ToErase(DueElection, frozen=True, kw_only=True):
     heard: int = 0  # How many nodes have compared the board.
 
 
-async def publication(connection: Connection, table: LogTable, election: ToPublish) -> AsyncGenerator[c.Command, None]:
+async def publication(
+    connection: Connection, parts: PrivateParts, election: ToPublish
+) -> AsyncGenerator[c.Command, None]:
     """The commands that publish the ballots. `election` must be as new as the log."""
     name, status, ended_at = election.election, election.status, election.ended_at
     if status == OPEN and ended_at is None:
@@ -77,14 +79,14 @@ async def publication(connection: Connection, table: LogTable, election: ToPubli
         yield PublishBallots(name, number, not of_epoch, [], epoch)
         return
     async with _listed(connection, _BOARD, (election.eid, before)) as casts:
-        ballots = await _bodies(table, await _next(casts, 1))
+        ballots = await parts.read_ballots(await _next(casts, 1))
         # All ballots of an election have the same size.
         a_chunk = max(1, CHUNK_BYTES // len(ballots[0])) if ballots else 1
-        ballots += await _bodies(table, await _next(casts, a_chunk - 1))
+        ballots += await parts.read_ballots(await _next(casts, a_chunk - 1))
         is_empty = not ballots
         while ballots:
             left -= len(ballots)
-            following = await _bodies(table, await _next(casts, a_chunk))
+            following = await parts.read_ballots(await _next(casts, a_chunk))
             is_last = not following if attested else not left
             yield PublishBallots(name, number, not of_epoch and is_last, ballots, epoch)
             number, ballots = number + 1, following
@@ -122,11 +124,6 @@ async def _listed(
 
 async def _next(casts: AsyncServerCursor[int], count: int) -> list[int]:
     return await casts.fetchmany(count) if count else []
-
-
-async def _bodies(table: LogTable, places: Sequence[int]) -> list[bytes]:
-    found = {entry.index: entry.private or b"" for entry in await table.read_some(places)} if places else {}
-    return [found[place] for place in places]
 
 
 # `scheme` is null in the elections of this scheme.
@@ -167,7 +164,7 @@ class Publishing(Duty[ToPublish]):
         if ends_epoch and definition_of(election.definition).holds_epochs_back():
             self._held_back.append(election.election)
         elif self.leads(election):
-            async with aclosing(publication(connection, self._node.table, election)) as steps:
+            async with aclosing(publication(connection, self._node.parts, election)) as steps:
                 while batch := [command for _ in range(CHUNKS_AT_ONCE) if (command := await anext(steps, None))]:
                     await asyncio.gather(*map(self.record, batch))
 

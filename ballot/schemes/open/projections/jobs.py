@@ -46,12 +46,11 @@ class NamedPublishing(Duty[DueElection]):
     async def _chunk(self, connection: Connection, election: DueElection, after: bytes) -> list[tuple[bytes, bytes]]:
         """The next ballots that are not published yet, in the order of their voters' ids."""
         casts = await select(connection, _UNPUBLISHED, (election.eid, after, MAX_PUBLISHED))
-        entries = await self._node.table.read_some(sorted(index for _, index in casts)) if casts else []
-        private = {entry.index: entry.private or b"" for entry in entries}
+        ballots = await self._node.parts.read_ballots([index for _, index in casts])
         chunk, size = list[tuple[bytes, bytes]](), 0
-        for voter, index in casts:
-            chunk.append((voter, private[index]))
-            if (size := size + len(private[index])) > CHUNK_BYTES:
+        for (voter, _), ballot in zip(casts, ballots, strict=True):
+            chunk.append((voter, ballot))
+            if (size := size + len(ballot)) > CHUNK_BYTES:
                 break
         return chunk
 
