@@ -23,13 +23,15 @@ TRAPS = (
 )
 APPLIED = "Verdict(self._core.log.term(self._core.applied), self._core.applied"
 
-BUGS: Mapping[str, Guard] = {name: GUARDS[name][0].mark.args[0] for name in TRAPS} | {
+GENERAL_BUGS = {name: GUARDS[name][0].mark.args[0] for name in TRAPS} | {
     "in-flight-ignored": Guard(LeaderView.proposed, (instead("extend(entries)", "extend(())"),)),
     "decided-before-the-first-entry-is-applied": Guard(CommandQueue._may_decide, (always("applied"),)),
     "refusal-does-not-wait": Guard(
         CommandQueue._decide_one, (instead("Verdict(last.term, last.index, False", f"{APPLIED}, False"),)
     ),
     "void-entries-count": Guard(check, (instead("violation(view, entry)", "None"),)),
+}
+DISK_BUGS = {
     "empty-node-listens-at-once": Guard(RaftCore.step, (never("is_surveying"),)),
     "empty-node-keeps-the-term": Guard(Survey.admission, (instead("term + 1, abstains=True", "term, abstains=True"),)),
     "empty-node-votes": Guard(RaftCore.join, (never("abstains"),)),
@@ -39,3 +41,4 @@ BUGS: Mapping[str, Guard] = {name: GUARDS[name][0].mark.args[0] for name in TRAP
     "sound-voter-is-removed": Guard(Leadership.caught_up, (always("match"),)),
     "match-outlasts-the-connection": Guard(Leadership.unreachable, (without("forget_match"),)),
 }
+BUGS: Mapping[str, Guard] = GENERAL_BUGS | DISK_BUGS

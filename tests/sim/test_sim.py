@@ -7,9 +7,9 @@ import pytest
 
 from tests.byzantine.cheats import COMMANDS, ENTRIES, FRAMES
 from tests.sim.__main__ import rerun, run_all
-from tests.sim.bugs import BUGS
+from tests.sim.bugs import BUGS, DISK_BUGS
 from tests.sim.liar import tried
-from tests.sim.run import run_seed
+from tests.sim.run import DISK_FAULTS_EVERY, run_seed
 
 SEEDS, STEPS = 150, 2000
 MOST_SEEDS_FOR_A_BUG = 400
@@ -37,4 +37,5 @@ def test_a_seed_is_one_run() -> None:
 @pytest.mark.mutation
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_planted_bug_is_found(bug: str) -> None:
-    assert any(run_seed(seed, STEPS, bug=bug).failure for seed in range(MOST_SEEDS_FOR_A_BUG))
+    seeds = range(0, MOST_SEEDS_FOR_A_BUG, DISK_FAULTS_EVERY if bug in DISK_BUGS else 1)
+    assert any(run_seed(seed, STEPS, bug=bug).failure for seed in seeds)
