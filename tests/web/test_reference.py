@@ -64,6 +64,7 @@ async def test_a_reader_registers_logs_in_and_holds_an_election_with_the_example
     assert [url for url in asked if not url.startswith((f"{pages.url}/api", "data:"))] == []
 
 
+@pytest.mark.extended
 async def test_the_tour_comes_first_and_every_operation_opens(pages):
     async with pages.at("/api") as page:
         await page.wait_for_selector(".opblock")
