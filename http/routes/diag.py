@@ -13,7 +13,7 @@ from redis.exceptions import RedisError
 
 from ...drills.report import DrillResult
 from ...ledger.errors import Unavailable
-from ...ledger.members.status import PeerStatus, fault_of
+from ...ledger.members.status import FAULT_WORDS, Fault, PeerStatus, fault_of
 from ...projections.elections import queries
 from ..plumbing.describe import Media, Operation, Who, route
 from ..plumbing.limits import hold
@@ -56,7 +56,7 @@ class NodeView(msgspec.Struct, frozen=True):
 
 class ClusterView(msgspec.Struct, frozen=True):
     """What this node knows of the others. `match` is filled only on the leader. `cluster_version` is the lowest of the
-    members' `versions`: newer features are refused.
+    members' `versions`: newer features are refused. `faults` has the voters on which the cluster cannot rely now.
     """
 
     node: int
@@ -68,6 +68,7 @@ class ClusterView(msgspec.Struct, frozen=True):
     match: dict[str, int]
     cluster_version: int
     versions: dict[str, int]
+    faults: dict[str, Fault]
 
 
 class ClusterEvent(msgspec.Struct, frozen=True):
@@ -124,12 +125,18 @@ class Diagnosis(Routes):
         except TimeoutError as error:
             raise Unavailable("this node's ledger process does not answer") from error
 
-    async def _fault_of(self, node: int) -> str:
+    async def _fault_of(self, node: int) -> Fault | None:
         try:
             async with asyncio.timeout(STATUS_TIMEOUT_S):
                 return fault_of(await self._services.deps.ledger.status_of(node))
         except (Unavailable, TimeoutError):
-            return "does not answer"
+            return "away"
+
+    async def _faults(self, status: dict[str, Any]) -> dict[str, Fault]:
+        """Asks all voters how they are, and returns the faults by node."""
+        voters = sorted(PeerStatus.of(status).voters)
+        faults = await asyncio.gather(*map(self._fault_of, voters))
+        return {str(voter): fault for voter, fault in zip(voters, faults, strict=True) if fault}
 
     @route("GET /api/_diag/health", "anyone", current=False)
     async def health(self) -> Health:
@@ -153,9 +160,9 @@ class Diagnosis(Routes):
         its admins. A gateway must ask for readiness instead, because ballots can still be cast in all these cases.
         """
         health, deps = await self.ready(), self._services.deps
-        for voter in sorted(PeerStatus.of(await self._status()).voters):
-            if fault := await self._fault_of(voter):
-                raise Refused("Unavailable", f"node {voter} {fault}")
+        if faults := await self._faults(await self._status()):
+            reasons = (f"node {voter} {FAULT_WORDS[fault]}" for voter, fault in faults.items())
+            raise Refused("Unavailable", "; ".join(reasons))
         if (file := self._settings.status_file) and (trouble := await asyncio.to_thread(host_trouble, file)):
             raise Refused("Unavailable", trouble)
         try:
@@ -178,6 +185,7 @@ class Diagnosis(Routes):
         """What this node knows of the others."""
         status = await self._status()
         status["match"] = {str(peer): index for peer, index in status["match"].items()}
+        status["faults"] = await self._faults(status)
         return msgspec.convert(status, ClusterView)
 
     @route(

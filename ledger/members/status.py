@@ -1,9 +1,17 @@
 """Which members answer, and whether they are sound. The monitor, the doctor and the alarm all judge by this."""
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Literal
 
 import msgspec
+
+Fault = Literal["away", "damaged", "stalled", "rejoining"]
+FAULT_WORDS: Mapping[Fault, str] = {
+    "away": "does not answer",
+    "damaged": "reports damaged data: its log names the remedy",
+    "stalled": "has stopped catching up",
+    "rejoining": "started with an empty disk, and has not caught up yet",
+}
 
 
 class PeerStatus(msgspec.Struct, frozen=True):
@@ -41,16 +49,16 @@ class NodeCondition(msgspec.Struct, frozen=True):
     alerts: dict[str, str] = {}
 
 
-def fault_of(status: object) -> str:
-    """Says what is wrong with the node that gave this status, or nothing. It never repeats a peer's own words."""
+def fault_of(status: object) -> Fault | None:
+    """Says what is wrong with the node that gave this status. A malformed status counts as no answer."""
     try:
         condition = msgspec.convert(status, NodeCondition)
     except msgspec.ValidationError:
-        return "gives a malformed status"
+        return "away"
     if condition.damage:
-        return "reports damaged data: its log names the remedy"
+        return "damaged"
     if "stalled" in condition.alerts:
-        return "has stopped catching up"
+        return "stalled"
     if "rejoining" in condition.alerts:
-        return "started with an empty disk, and has not caught up yet"
-    return ""
+        return "rejoining"
+    return None

@@ -39,6 +39,7 @@ async def until_all_are_sound(town):
 
 
 async def test_ballots_survive_when_one_of_their_two_copies_is_emptied_while_the_other_is_offline(trio):
+    admin = await trio.admin()
     voters = [await trio.voter() for _ in range(3)]
     election = await trio.opened(voters)
     for voter in voters:
@@ -55,6 +56,12 @@ async def test_ballots_survive_when_one_of_their_two_copies_is_emptied_while_the
     await until_it_says(trio, emptied, "ready", f"waits for an answer from node {leader.number}")
     await until_it_says(trio, lagging, "health", "precandidate")
     assert (await trio.status(emptied.number))["term"] == 0
+
+    async def names_both():
+        cluster = await trio.ask("GET", "/api/_diag/cluster", admin, node=lagging.number - 1)
+        return cluster.json.get("faults") == {str(leader.number): "away", str(emptied.number): "rejoining"}
+
+    await until(names_both)
 
     leader.start_ledger()
     await until_all_are_sound(trio)
@@ -117,4 +124,14 @@ async def test_a_follower_that_is_rolled_back_under_a_running_leader_catches_up(
     await asyncio.to_thread(with_volumes_offline, follower, restore_snapshot)
     await answers(follower)
     assert (await logs_agree(trio.cluster.nodes))[: len(log)] == log
+    await until_all_are_sound(trio)
+
+
+async def test_every_monitor_fails_while_one_node_has_damaged_tables(trio):
+    leader, follower, _ = await leader_first(trio)
+    follower.kill_ledger()
+    query(follower, "delete from roles")
+    follower.start_ledger()
+    await until_it_says(trio, leader, "monitor", f"node {follower.number} reports damaged data")
+    await rejoins_when_emptied(trio.cluster, follower)
     await until_all_are_sound(trio)

@@ -140,10 +140,6 @@ def test_a_survivor_goes_on_alone_and_new_nodes_join_it() -> None:
         survivor, acknowledged, last = await loses_its_majority(cluster)
         await recovers(survivor, last)
         await lives_on(cluster, survivor, last)
-        peers = [f"{node.number}={':'.join(map(str, node.settings.listen))}" for node in cluster.nodes]
-        survivor.environment["BALLOT_PEERS"] = ",".join(peers)
-        for node in cluster.nodes[:2]:
-            await rejoins_when_emptied(cluster, node)
         log = await logs_agree(cluster.nodes)
         assert set(acknowledged) <= {index for index, _ in log}
         for node in cluster.nodes:
@@ -157,6 +153,10 @@ def test_a_survivor_goes_on_alone_and_new_nodes_join_it() -> None:
             assert found.lost == sorted({1, 2, 3} - {survivor.number})
             assert found.checkpoint >= acknowledged[-1] and found.missing == 0
             assert found.proven == (found.checkpoint if node is survivor else 0)
+        peers = [f"{node.number}={':'.join(map(str, node.settings.listen))}" for node in cluster.nodes]
+        survivor.environment["BALLOT_PEERS"] = ",".join(peers)
+        for node in cluster.nodes[:2]:
+            await rejoins_when_emptied(cluster, node)
 
     with running(3) as cluster:
         asyncio.run(recovery(cluster))

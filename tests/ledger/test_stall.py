@@ -18,12 +18,12 @@ def test_only_a_node_that_is_behind_and_stands_still_has_stalled():
 @pytest.mark.parametrize(
     ("status", "fault"),
     [
-        ({}, ""),
-        ({"damage": "", "alerts": {"purge": "overdue"}}, ""),
-        ({"alerts": {"stalled": "at entry 11"}}, "has stopped catching up"),
-        ({"damage": "<b>"}, "reports damaged data: its log names the remedy"),
-        ([], "gives a malformed status"),
+        ({}, None),
+        ({"damage": "", "alerts": {"purge": "overdue"}}, None),
+        ({"alerts": {"stalled": "at entry 11"}}, "stalled"),
+        ({"damage": "a row"}, "damaged"),
+        ([], "away"),
     ],
 )
-def test_a_peers_status_is_judged_without_repeating_it(status, fault):
+def test_a_peers_status_shows_its_fault(status, fault):
     assert fault_of(status) == fault

@@ -42,6 +42,6 @@ def test_a_clock_that_is_nearly_right_is_not_off_by_minus_zero():
 
 def test_a_node_with_a_damaged_or_emptied_disk_raises_an_alarm():
     assert evaluate(f"""{NODES}
-        for (const name of ["tables", "rejoining", "stalled"])
-          print([seen(1, "leader"), seen(2, "follower", {{ ledger: {{ ...ledger, alerts: {{ [name]: "why" }} }} }})]);
+        for (const fault of ["damaged", "rejoining", "stalled"])
+          print([seen(1, "leader"), seen(2, "follower", {{ fault, away: fault === "rejoining" }})]);
     """) == [[["damaged", 2]], [["rejoining", 2]], [["stalled", 2]]]

@@ -12,6 +12,7 @@ const JOB_FAILURE_SHOWN_S = 120;
  * @property {number} number
  * @property {boolean} away
  * @property {string} [role]
+ * @property {string} [fault] What it told another node. With a damaged or empty disk, it may not answer this page.
  * @property {any} ledger What its ledger process says. Null also if only another node has told of it.
  * @property {any} locks
  * @property {Map<string, number>} figures Its metrics, by name; empty where a gateway hides them.
@@ -25,9 +26,9 @@ const JOB_FAILURE_SHOWN_S = 120;
 export function alarmsOf(nodes) {
   const there = nodes.filter(({ ledger }) => ledger);
   const whole = WHOLE.filter(([, isSo]) => isSo(nodes)).map(([name]) => [name, 0]);
-  const away = nodes.filter(({ away: gone }) => gone).map(({ number }) => ["away", number]);
+  const faults = nodes.filter((node) => node.away || node.fault).map(({ number, fault }) => [fault ?? "away", number]);
   const own = there.flatMap((node) => OWN.filter(([, isSo]) => isSo(node, there)).map(([name]) => [name, node.number]));
-  return /** @type {[string, number][]} */ ([...whole, ...away, ...own]);
+  return /** @type {[string, number][]} */ ([...whole, ...faults, ...own]);
 }
 
 /**
@@ -61,9 +62,6 @@ const WHOLE = [
 
 /** @type {[string, (node: Seen, nodes: Seen[]) => boolean][]} */
 const OWN = [
-  ["damaged", ({ ledger }) => Boolean(ledger.alerts?.tables)],
-  ["rejoining", ({ ledger }) => Boolean(ledger.alerts?.rejoining)],
-  ["stalled", ({ ledger }) => Boolean(ledger.alerts?.stalled)],
   ["outside", ({ ledger }) => !ledger.member],
   ["behind", ({ ledger }, nodes) => newest(nodes) - ledger.applied > MOST_BEHIND],
   ["unsigned", ({ ledger }) => ledger.applied - ledger.checkpoint > MOST_BEHIND],

@@ -43,6 +43,7 @@ async function look() {
     const looking = nodes.length ? Promise.all(nodes.map(lookAt)) : lookThroughGateway(cluster);
     const listing = roles.load().catch(() => {}); // The alarms matter more, and the last list stays.
     const [seen] = await Promise.all([looking, host.look(), listing]);
+    for (const node of seen) node.fault = cluster.faults?.[node.number];
     Object.assign(state, { nodes: seen, asksWho: false, problem: "", at: new Date() });
   } catch (error) {
     state.asksWho = isSignedOut(error) || error.refusal === "RoleMissing";
@@ -111,7 +112,7 @@ const card = (...parts) => html`<section class="card">${parts}</section>`;
 
 const alarm = ([name, number]) =>
   notice({
-    kind: ["leaderless", "away", "disputed"].includes(name) ? "bad" : "warn",
+    kind: ["leaderless", "away", "damaged", "stalled", "disputed"].includes(name) ? "bad" : "warn",
     title: t(`alarm.${name}`, { number }),
     text: t(`alarm.${name}.do`, { number }),
   });

@@ -38,6 +38,7 @@ async def test_drills_are_listed_where_they_are_enabled():
 @pytest.mark.cluster
 async def test_the_monitor_fails_when_nobody_can_sign_in_vote_or_be_alarmed(redis, no_redis, tmp_path, monkeypatch):
     status = {"node": 1, "voters": [1, 2], "learners": [], "connected": [2], "highest_node": 2}
+    faults = {}
 
     class ReadyNode(Diagnosis):
         async def ready(self):
@@ -45,6 +46,9 @@ async def test_the_monitor_fails_when_nobody_can_sign_in_vote_or_be_alarmed(redi
 
         async def _status(self):
             return status
+
+        async def _fault_of(self, node):
+            return faults.get(node)
 
     def monitor(problem="disk", redis=redis, logins=None):
         host = HostView(datetime.now(UTC), True, 1, 2, None, None, 0, "", [HostProblem(problem, "detail")])
@@ -56,6 +60,10 @@ async def test_the_monitor_fails_when_nobody_can_sign_in_vote_or_be_alarmed(redi
     for fault in ({"problem": "site"}, {"problem": "alarm"}, {"redis": no_redis}, {"logins": no_redis}):
         with refuses("Unavailable"):
             await monitor(**fault)
+    faults[2] = "stalled"
+    with refuses("Unavailable"):
+        await monitor()
+    faults.clear()
     monkeypatch.setattr(shutil, "disk_usage", lambda path: SimpleNamespace(free=0))
     with refuses("Unavailable"):
         await monitor()
