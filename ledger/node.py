@@ -297,7 +297,7 @@ class Node:
             self.machine_clock.watch(alone=alone)
             self.office.keep_bar()  # Tells the core which nodes may not lead.
             self._announce_version(loop.time())
-            self._stall.observe(self.applier.applied, self.cosigner.noted_size, loop.time())
+            self._watch_progress(loop.time())
             for _ in range(ticks):
                 self.core.tick()
             if self.core.leadership is not None:
@@ -308,6 +308,11 @@ class Node:
                     idle_since = loop.time()
                     self.cosigner.remind(self.core.commit)
             self.wake()
+
+    def _watch_progress(self, now: float) -> None:
+        """Feeds the stall watch. A node that has yet to join hears of checkpoints, but is not meant to catch up."""
+        has_joined = self.settings.node in self.core.log.conf.everyone and not self.core.is_surveying
+        self._stall.observe(self.applier.applied, self.cosigner.noted_size if has_joined else 0, now)
 
     def _announce_version(self, now: float) -> None:
         """Tells the peers this node's version when one connects, and periodically in case a message was lost."""

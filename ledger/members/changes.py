@@ -144,9 +144,9 @@ class Members:
                 if node.address:
                     found.setdefault(node.id, address_of(node.address))
         # A new node knows only the first list at first. It must still talk to nodes that were added later.
-        contacts = self._introduced | self._told
-        told = {peer: at for peer, at in contacts.items() if not all(one.was_removed(peer) for one in lists)}
-        return {peer: at for peer, at in (found | told).items() if peer != self._node}
+        contacts = self._introduced | found | self._told
+        removed = {peer for peer in contacts if all(one.was_removed(peer) for one in lists)}
+        return {peer: at for peer, at in contacts.items() if peer != self._node and peer not in removed}
 
 
 class CheckpointStatus(Protocol):

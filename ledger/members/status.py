@@ -57,8 +57,8 @@ def fault_of(status: object) -> Fault | None:
         return "away"
     if condition.damage:
         return "damaged"
-    if "stalled" in condition.alerts:
-        return "stalled"
     if "rejoining" in condition.alerts:
         return "rejoining"
+    if "stalled" in condition.alerts:
+        return "stalled"
     return None

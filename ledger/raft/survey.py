@@ -45,7 +45,8 @@ class Survey:
     def __init__(self, node: int, founders: Collection[int], contacts: Collection[int]) -> None:
         self._node = node
         self._contacts = frozenset({*founders, *contacts})
-        self._voters = frozenset(founders)
+        self._founders = frozenset(founders)
+        self._voters = self._founders
         self._changed_at = 0  # The entry that put `_voters` in force, or 0 while they are the founders.
         self.reports: dict[int, Report] = {}
 
@@ -77,7 +78,9 @@ class Survey:
             return None
         if self._has_history():
             return None if self.awaited else Admission(term + 1, abstains=True)
-        if self.awaited and not (is_overdue and has_majority({self._node, *self.reports}, self._contacts)):
+        # A lone founder that has peers has probably grown since, so it is no majority by itself.
+        quorum = self._founders if len(self._founders) > 1 else self._contacts
+        if self.awaited and not (is_overdue and has_majority({self._node, *self.reports}, quorum)):
             return None
         # Nothing is committed yet, but this node may have voted in an election that is under way.
         return Admission(term + 1 if term else 0, abstains=False)
@@ -92,7 +95,7 @@ class Survey:
 
     def _is_newcomer(self) -> bool:
         """Checks whether a leader and its majority agree that this node is no voter. Then nothing relies on it."""
-        if self._node in self._voters:
+        if self._node in self._founders:
             return False
         reports = {peer: report for peer, report in self.reports.items() if self._node not in report.voters}
         return any(

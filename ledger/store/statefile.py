@@ -69,8 +69,8 @@ class StateFile:
         if term < state.term or last_index < state.last_index or vote_lost:
             raise Amnesia(
                 f"the database stands at term {term}, vote {vote}, entry {last_index}, behind what this node promised "
-                f"(term {state.term}, vote {state.vote}, entry {state.last_index}): it was wiped or restored. If at "
-                "least two other nodes are sound, empty both its database and its state folder, and start it again"
+                f"(term {state.term}, vote {state.vote}, entry {state.last_index}): it was wiped or restored. If the "
+                "other voters are all sound, and a majority, empty both its database and its state folder"
             )
         state.incarnation += 1
         state.term, state.vote, state.last_index, state.last_hash = term, vote, last_index, last_hash

@@ -70,6 +70,16 @@ def test_a_new_node_needs_only_the_leader_and_its_majority_and_causes_no_electio
     assert admission(survey, {3: sound()}) == FIRST_START
 
 
+def test_one_liar_cannot_keep_a_new_node_out():
+    survey = Survey(4, FOUNDERS, FOUNDERS)
+    survey.learn_voters(40, (4,))  # By a recovery, which nobody signs.
+    assert admission(survey, {1: sound(is_leader=True), 2: sound(voters=(4, 99)), 3: sound()}) == FIRST_START
+
+
+def test_a_majority_of_founders_does_not_wait_for_a_future_node():
+    assert admission(Survey(1, FOUNDERS, (2, 3, 4)), {2: empty()}, is_overdue=True) == FIRST_START
+
+
 def test_a_node_that_the_leader_has_just_promoted_is_no_newcomer():
     reports = {1: sound(voters=(1, 2, 3, 4), is_leader=True), 2: sound(), 3: sound()}
     assert admission(Survey(4, FOUNDERS, ()), reports) == Admission(6, abstains=True)
