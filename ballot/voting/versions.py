@@ -8,13 +8,14 @@ command reports that as its `document_version`. For anything else that is new in
     only_from       marks the events of a decision, if it depends on the state whether older nodes would accept them
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import cache
+from itertools import takewhile
 from typing import Any, NamedTuple, TypeVar, get_args, get_type_hints
 
 import msgspec
-from msgspec.structs import replace
+from msgspec.structs import astuple, replace
 
 from ..ledger.decision import NewEvent
 
@@ -60,11 +61,19 @@ def only_from(version: int, events: Iterable[_New]) -> list[_New]:
 
 
 def version_needed(message: msgspec.Struct) -> int:
-    """The oldest version that understands all of this command or event."""
+    """Returns the oldest version that understands all of this event, or of this command and those inside it."""
     kind = type(message)
     by_field = [field.version for field in _later_fields(kind) if getattr(message, field.name) != field.default]
     by_content = [version for version, test in _TESTS.get(kind, ()) if test(message)]
-    return max([getattr(kind, "since", 1), getattr(message, "document_version", 1), *by_field, *by_content])
+    by_part = map(version_needed, _nested_commands(message))
+    return max([getattr(kind, "since", 1), getattr(message, "document_version", 1), *by_field, *by_content, *by_part])
+
+
+def _nested_commands(message: msgspec.Struct) -> Iterator[msgspec.Struct]:
+    """Yields the commands in its fields. A sequence of anything else, such as a roll, is left at its first item."""
+    for value in astuple(message):
+        items = value if isinstance(value, tuple | list) else [value]
+        yield from takewhile(lambda item: hasattr(item, "document_version"), items)
 
 
 def unused_later_fields(message: msgspec.Struct) -> int:

@@ -3,6 +3,7 @@
 import dataclasses
 
 import pytest
+from msgspec.structs import fields
 
 from ballot.ledger.format.newer import VERSION
 from ballot.voting import commands as c
@@ -18,6 +19,7 @@ from ballot.voting.versions import version_needed
 
 ID = bytes(16)
 DRAFT = ElectionDraft("Board", [Question("Who?", "approval", ["Ada", "Bo"], 2)], 0, 0)
+AMENDING = [kind for kind in DECISIONS if {"amendment", "amendments"} & {*kind.__struct_fields__}]
 
 
 @pytest.mark.parametrize("since", range(1, VERSION + 3))
@@ -48,3 +50,15 @@ def test_the_table_names_only_real_fields():
 
 def test_no_command_field_or_method_is_newer_than_this_version():
     assert max(*FIELDS.values(), *(kind.since for kind in (*DECISIONS, *TRAITS.values()))) <= VERSION
+
+
+@pytest.mark.parametrize("since", [1, VERSION + 1])
+@pytest.mark.parametrize("kind", AMENDING, ids=lambda kind: kind.__name__)
+def test_a_command_needs_what_the_amendment_inside_it_needs(monkeypatch, kind, since):
+    monkeypatch.setitem(TRAITS, "approval", dataclasses.replace(TRAITS["approval"], since=since))
+    empty = c.AmendElection(ID, ID, ID, b"")
+    amendment = c.AmendElection(ID, ID, ID, encode_draft(DRAFT))
+    values = {field.name: b"" for field in fields(kind) if field.required}
+    has_several = "amendments" in kind.__struct_fields__
+    values |= {"amendments": (empty, amendment)} if has_several else {"amendment": amendment}
+    assert version_needed(kind(**values)) == max(since, 6 if has_several else kind.since)

@@ -46,10 +46,6 @@ class OpenByHand(Command, frozen=True):
 
     since = 8
 
-    @property
-    def document_version(self) -> int:
-        return self.opening.document_version if self.opening else 1
-
 
 def in_batches(voters: Iterable[bytes]) -> list[list[bytes]]:
     """Sorts the voters by id, and divides them into the lists that an order can sign."""

@@ -65,10 +65,6 @@ class OpenMeetingVote(Command, frozen=True):
     def definition(self) -> bytes:
         return self.opening.definition
 
-    @property
-    def document_version(self) -> int:
-        return self.opening.document_version
-
 
 def _roll_rows(cmd: CallRoll) -> list[Place]:
     voters = [*(new.voter for new in cmd.entitled), *cmd.absent]
