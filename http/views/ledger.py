@@ -115,6 +115,8 @@ async def membership_page(services: Services, first: int) -> Entries:
 class DigestCache:
     """The digest of the public tables. Computing it reads all of them, so it is done once for everybody, and not again
     for several times as long as it took. Until then everybody gets the last one, with its entry.
+
+    It expires even while the log stands still, because it must show a row that was edited since.
     """
 
     def __init__(self, services: Services) -> None:
@@ -136,8 +138,7 @@ class DigestCache:
         began = monotonic()
         try:
             async with self._services.reading() as connection:
-                if self._newest is None or await queries.applied(connection) != self._newest.index:
-                    self._newest = Digest(*await public_digest(connection))
+                self._newest = Digest(*await public_digest(connection))
             self._again_at = monotonic() + RESTS_TIMES * (monotonic() - began)
         finally:
             self._computing = None
