@@ -39,9 +39,9 @@ def last_recounts(decision: Decision) -> dict[int, FurtherCount]:
     return {recount.round: recount for recount in decision.recounts}
 
 
-def carried_motion(decisions: Iterable[Decision]) -> str | None:
-    """If a vote has carried a motion, the id of the election in which it was first put."""
-    return next((decision.rounds[0].election for decision in decisions if decision.verdict == "carried"), None)
+def deciding_rounds(decisions: Iterable[Decision]) -> list[str]:
+    """Returns, for each motion that a vote has carried, the id of the round that carried it."""
+    return [decision.rounds[-1].election for decision in decisions if decision.verdict == "carried"]
 
 
 def carried_rounds(decisions: Iterable[Decision]) -> list[str]:

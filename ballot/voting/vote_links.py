@@ -80,7 +80,10 @@ class Lineage:
 
 
 def amendments_before(opened_at: Mapping[bytes, int], motion: bytes) -> list[bytes]:
-    """Lists the amendments that were put before a motion. `opened_at` has all its meeting's votes, 0 if not opened."""
+    """Lists the amendments that were first put before a motion. A further round of one may have come after it.
+
+    `opened_at` has all the meeting's votes, with 0 for those that were not opened.
+    """
     votes = sorted(opened_at, key=opened_at.__getitem__)
     lineage = Lineage(votes)
     return [vote for vote in votes if lineage.motion_of(vote) == motion and 0 < opened_at[vote] < opened_at[motion]]

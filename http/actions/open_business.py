@@ -83,7 +83,7 @@ async def _read_votes(
 ) -> list[MeetingVote]:
     statuses = await _statuses(connection, meeting, rows)
     lineage = await read_lineage(connection, meeting.election)
-    unapplied, undone = await amendment_mismatches(connection, services.private, meeting.election)
+    unapplied, undone = await amendment_mismatches(connection, services.private, meeting.election, lineage)
     family = Family()
     votes = []
     for row in rows:

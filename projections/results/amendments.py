@@ -9,12 +9,12 @@ from ...ledger.format.base64url import unb64
 from ...voting.drafts.documents import decode_draft
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.readable import EventFilter
+from ...voting.vote_links import Lineage
 from .. import event_index
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..elections import corrections, queries
 from ..elections.queries import ElectionRow
-from ..meetings.lineage import read_lineage
 from .decisions import decided
 
 _DRAFT_KINDS = frozenset(("ElectionDrafted", "ElectionAmended"))
@@ -31,9 +31,10 @@ class AmendmentMismatches(NamedTuple):
     undone: dict[bytes, list[bytes]]
 
 
-async def amendment_mismatches(connection: Connection, private: PrivateReader, meeting: bytes) -> AmendmentMismatches:
+async def amendment_mismatches(
+    connection: Connection, private: PrivateReader, meeting: bytes, lineage: Lineage
+) -> AmendmentMismatches:
     """Compares the wording of each motion with what it was when its amendments were opened."""
-    lineage = await read_lineage(connection, meeting)
     votes = {vote.election: vote for vote in await queries.votes_of(connection, meeting)}
     mismatches = AmendmentMismatches({}, {})
     motions = lineage.motions()

@@ -6,7 +6,7 @@ from ...ledger.format.base64url import b64, unb64
 from ...mail.notices import Occasion
 from ...mail.results import OtherOffice
 from ...reports.basis import judged
-from ...reports.decisions import carried_motion, carried_rounds
+from ...reports.decisions import carried_rounds, deciding_rounds
 from ...reports.record import PollFacts, ResultRecord, RulingView, has_shares, ruling_view, rulings_on, vacant_seats_of
 from ...voting.anonymity import is_exposed_by_reentry
 from ...voting.counting.outcome import outcomes_of
@@ -80,11 +80,13 @@ async def _is_amended(connection: Connection, row: ElectionRow, decisions: list[
         return False
     query = "select election, coalesce(opened_at, 0) from elections where meeting = %b"
     opened_at = dict(await select(connection, query, (row.meeting,)))
-    for amendment in (amendment for motion in rounds for amendment in amendments_before(opened_at, unb64(motion))):
-        standings = (await decided(connection, amendment)).questions(amendment)
-        is_carried = carried_motion(standing.decision for standing in standings)
-        if is_carried and not await corrections.annulment(connection, amendment):
-            return True
+    for motion in map(unb64, rounds):
+        for amendment in amendments_before(opened_at, motion):
+            standings = (await decided(connection, amendment)).questions(amendment)
+            last_rounds = map(unb64, deciding_rounds(standing.decision for standing in standings))
+            is_in_time = any(0 < opened_at.get(last, 0) < opened_at[motion] for last in last_rounds)
+            if is_in_time and not await corrections.annulment(connection, amendment):
+                return True
     return False
 
 
@@ -97,10 +99,11 @@ async def _mismatches(
     """
     if not row.meeting:
         return False, False
-    motions = (await read_lineage(connection, row.meeting)).motions().values()
+    lineage = await read_lineage(connection, row.meeting)
+    motions = lineage.motions().values()
     if {unb64(link.election) for decision in decisions for link in decision.rounds}.isdisjoint(motions):
         return False, False
-    unapplied, undone = await amendment_mismatches(connection, private, row.meeting)
+    unapplied, undone = await amendment_mismatches(connection, private, row.meeting, lineage)
     latest = {unb64(decision.rounds[-1].election) for decision in decisions}
     return not latest.isdisjoint(unapplied), not latest.isdisjoint(undone)
 

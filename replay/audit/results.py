@@ -8,7 +8,7 @@ import msgspec
 
 from ...reports.basis import Basis, basis_in
 from ...reports.catalogue import catalogue
-from ...reports.decisions import carried_motion, carried_rounds
+from ...reports.decisions import carried_rounds, deciding_rounds
 from ...reports.record import (
     PollFacts,
     ResultRecord,
@@ -117,12 +117,17 @@ class _Records:
     def _is_amended(self, report: ElectionReport) -> bool:
         meeting = self._election(report.election).row.meeting
         rounds = carried_rounds(report.decision or ()) if meeting else []
-        amendments = (
-            self._reports[name.hex()]
-            for motion in rounds
-            for name in amendments_before(self._openings[meeting], bytes.fromhex(motion))
+        opened_at = self._openings[meeting]
+        return any(
+            self._is_carried_before(self._reports[amendment.hex()], opened_at[motion])
+            for motion in map(bytes.fromhex, rounds)
+            for amendment in amendments_before(opened_at, motion)
         )
-        return any(carried_motion(amendment.decision or ()) and not _annulment(amendment) for amendment in amendments)
+
+    def _is_carried_before(self, amendment: ElectionReport, index: int) -> bool:
+        """Tells whether it stands, and the round that carried it was opened before this entry."""
+        last_rounds = map(self._election, deciding_rounds(amendment.decision or ()))
+        return not _annulment(amendment) and any(last.row.opened_at < index for last in last_rounds)
 
     def _bases(self, report: ElectionReport, silent: int) -> list[Basis]:
         election = self._election(report.election)

@@ -12,7 +12,7 @@ import { hasShares, signedCount, winnersOf } from "../lib/statements/record.mjs"
  * @typedef {Omit<import("#api").Schemas["RulingView"], "taken_back"> & {index: number, taken_back: string}} Ruling
  * @typedef {{election: string, rounds?: ResultRecord["rounds"], rulings: Ruling[]}} Audited
  * @typedef {{corrections: Correction[], meeting?: string, hasQuorum: boolean | null, exposedByReentry: boolean,
- *   amendments: string[]}} Circumstances
+ *   openedAt: number, amendments: string[]}} Circumstances
  * @typedef {ResultRecord & Circumstances & {tally: Tally, audited: Audited}} Checked
  */
 
@@ -23,7 +23,7 @@ import { hasShares, signedCount, winnersOf } from "../lib/statements/record.mjs"
 export function recordOf(election, elections) {
   const { tally, corrections, decision, meeting, audited } = election;
   const byId = new Map(elections.map((checked) => [checked.audited.election, checked]));
-  const amendments = carriedRounds(election).flatMap((link) => byId.get(link.election)?.amendments ?? []);
+  const rounds = carriedRounds(election).flatMap((link) => byId.get(link.election) ?? []);
   return {
     ...election,
     poll: {
@@ -32,9 +32,7 @@ export function recordOf(election, elections) {
       exposed_by_reentry: election.exposedByReentry,
     },
     annulled: annulmentOf(election),
-    amended: elections.some(
-      (other) => amendments.includes(other.audited.election) && carriedRounds(other).length && !annulmentOf(other),
-    ),
+    amended: rounds.some((motion) => followsAmendment(motion, byId)),
     rounds: audited.rounds,
     rulings: rulingsOn(election, byId),
     vacant_seats: decision?.map((decided) => vacantSeatsOf(decided, byId)),
@@ -50,6 +48,19 @@ const annulmentOf = ({ corrections }) => corrections.find(({ kind }) => kind ===
 /** Returns the rounds in which a motion was put, if a vote has carried one. @param {Checked} election */
 const carriedRounds = ({ decision }) =>
   (decision ?? []).flatMap(({ verdict, rounds = [] }) => (verdict === "carried" ? rounds : []));
+
+/**
+ * Tells whether an amendment that stands was carried in a round that opened before this round of a motion.
+ * @param {Checked} motion @param {Map<string, Checked>} byId
+ */
+function followsAmendment({ amendments, openedAt }, byId) {
+  return amendments
+    .flatMap((id) => byId.get(id) ?? [])
+    .filter((amendment) => !annulmentOf(amendment))
+    .flatMap(({ decision }) => decision ?? [])
+    .flatMap(({ verdict, rounds = [] }) => (verdict === "carried" ? rounds.slice(-1) : []))
+    .some((last) => (byId.get(last.election)?.openedAt ?? Infinity) < openedAt);
+}
 
 /**
  * The seats that were left off the ballot of this contest. See `vacant_seats_of` in `reports/record.py`.

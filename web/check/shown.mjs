@@ -34,6 +34,7 @@ function shown(state, audited, isRight) {
     eid,
     election,
     meeting: definition?.meeting?.id,
+    openedAt: held.openedAt,
     isUnsigned: isUnsigned(held),
     title: definition?.title ?? "",
     questions,

@@ -9,8 +9,9 @@ from ballot.client.live import listen
 from ballot.ledger.format.base64url import unb64
 from tests.support.meetings import motion, open_business
 from tests.support.minutes import minutes_text
+from tests.support.statements import checked
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 THREE_ROUNDS = {"needs": ">=2/3", "further_rounds": [{"needs": ">=2/3"}, {"needs": ">1/2"}]}
 
@@ -133,3 +134,24 @@ async def test_the_table_of_decisions_has_the_words_that_were_carried(committee)
     dues, _ = await carried_with_other_words(committee)
     minutes = await minutes_text(committee.town.organiser, unb64(dues.meeting))
     assert "Make it £45" in minutes.partition("This is an amendment")[0]
+
+
+@pytest.mark.parametrize("is_in_time", [True, False])
+async def test_an_amendment_counts_only_if_its_deciding_round_came_before_the_motion(committee, is_in_time):
+    dues, amendment = await motion_and_amendment(committee)
+    second = await further_round(amendment)
+    for vote in (second, dues) if is_in_time else (dues, second):
+        await vote.open()
+        await vote.count(7)
+
+    town = committee.town
+    results = await dues.results()
+    [audited] = [election for election in (await town.audit()).elections if election.election == unb64(dues.id).hex()]
+    sentences = checked(await town.export())[unb64(dues.id)]["texts"]["en"]
+    answers = {
+        "result": results["amended"],
+        "audit": audited.result.amended,
+        "check page": "An amendment to this motion had been carried." in " ".join(sentences),
+    }
+    assert answers == dict.fromkeys(answers, is_in_time)
+    assert results["unapplied_amendment"], "the wording lacks a carried amendment, whenever that was put"

@@ -9,7 +9,7 @@ import { frameHash } from "../format/frame.mjs";
 const DIGEST_BYTES = 6;
 
 /**
- * The ids in hex of the amendments that were put before a motion.
+ * The ids in hex of the amendments that were first put before a motion. A further round of one may have come after it.
  * @param {Election[]} elections In the order in which they were drafted. @param {Election} motion
  */
 export function amendmentsBefore(elections, motion) {
