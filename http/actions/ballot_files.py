@@ -13,6 +13,7 @@ from ...projections.elections import corrections
 from ...projections.elections.queries import ElectionRow
 from ...projections.results.decisions import inputs_of
 from ...projections.results.plain_ballots import answers_of, tally_of
+from ...projections.results.published_tally import published_tally
 from ...projections.roll import franchises
 from ...reports.ballot_files import as_blt, as_csv, fits_blt, lot_can_matter
 from ...voting.count_file import CountSource, encode_count_file
@@ -41,10 +42,11 @@ async def ballot_file(services: Services, user: bytes, election: bytes, number: 
         question = definition.questions[number]
         if form == "blt" and not fits_blt(question):
             raise Refused("BadParameter", "BLT cannot hold points or grades, heaped votes or lists: ask for csv")
+        tally = await published_tally(connection, row)
         ballots = (await answers_of(connection, row))[number]
         withdrawn = (await corrections.withdrawn(connection, election)).get(number, frozenset())
     decimals = 0 if is_by_heads(question) else definition.decimals or 0
-    has_lot = lot_can_matter(question, msgspec.json.decode(row.tally or b"")["questions"][number])
+    has_lot = lot_can_matter(question, msgspec.json.decode(tally)["questions"][number])
     write = as_blt if form == "blt" else as_csv
     return await asyncio.to_thread(write, question, ballots, decimals, withdrawn, number if has_lot else None)
 

@@ -11,11 +11,10 @@ from typing import Generic, TypeVar, cast
 from weakref import WeakValueDictionary
 
 import msgspec
-from psycopg import AsyncClientCursor
 from psycopg.errors import DatabaseError, DiskFull
 
 from .lease import Lease, released
-from .rows import Connection, Values, column
+from .rows import Connection, Values, column, write
 
 log = logging.getLogger("ballot.projections")
 
@@ -26,7 +25,6 @@ POLL_S = 0.05
 CLAIM_S = 20
 """After this long, another process takes over: the one that claimed the work may have ended."""
 
-_WRITING = "set transaction read write; set local synchronous_commit = off; "
 _STORED = "select document from derived where version = %b and document is not null"
 _CLAIM = f"""
 insert into derived (version, subject, claimed_at) values (%s, %s, now())
@@ -94,16 +92,9 @@ async def _give_up(connection: Connection, version: bytes) -> None:
 
 
 async def _write(connection: Connection, query: str, values: Values) -> bool:
-    """Whether it changed a row. On a full disk it pretends so, and each process derives for itself.
-
-    A reader's connection is read-only by default. The transaction is one message, because a job's tasks share theirs.
-    """
+    """Whether it changed a row. On a full disk it pretends so, and each process derives for itself."""
     try:
-        async with connection.cursor() as plain, AsyncClientCursor(plain.connection) as cursor:
-            await cursor.execute((_WRITING + query).encode(), values)
-            while cursor.nextset():
-                pass
-            return cursor.rowcount > 0
+        return await write(connection, query, values)
     except DiskFull:
         log.warning("a derived value cannot be stored: the disk is full")
         return True

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TypeVar
 
-from psycopg import AsyncConnection, adapters
+from psycopg import AsyncClientCursor, AsyncConnection, adapters
 from psycopg.adapt import Dumper
 from psycopg.pq import Format
 from psycopg.rows import AsyncRowFactory, class_row, scalar_row, tuple_row
@@ -15,6 +15,8 @@ Connection = AsyncConnection[Any]
 Query = str | Composed
 Values = Sequence[Any] | Mapping[str, Any]
 T = TypeVar("T")
+
+_WRITING = "set transaction read write; set local synchronous_commit = off; "
 
 
 class BytesArray:
@@ -55,6 +57,18 @@ async def column(connection: Connection, query: Query, values: Values = ()) -> l
 
 async def select(connection: Connection, query: Query, values: Values = ()) -> list[tuple[Any, ...]]:
     return await _fetch(connection, tuple_row, query, values)
+
+
+async def write(connection: Connection, query: str, values: Values) -> bool:
+    """Writes something that a crash may lose, and tells whether it changed a row.
+
+    A reader's connection is read-only by default. The transaction is one message, because a job's tasks share theirs.
+    """
+    async with connection.cursor() as plain, AsyncClientCursor(plain.connection) as cursor:
+        await cursor.execute((_WRITING + query).encode(), values)
+        while cursor.nextset():
+            pass
+        return cursor.rowcount > 0
 
 
 async def _fetch(connection: Connection, factory: AsyncRowFactory[T], query: Query, values: Values) -> list[T]:

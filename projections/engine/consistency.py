@@ -9,12 +9,13 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from psycopg import AsyncRawCursor
 
-from ...ledger.format.entry import Entry, parse
+from ...ledger.format.entry import Entry, EntryError, parse
 from ...ledger.store.vault import Vault
 from ...ledger.turns import take_turn
 from ...voting.fold import fold
 from ...voting.state import Key, Put, Scope, TableRow, merge
 from ...voting.tables import TABLES
+from ..db.damage import damaged_entry
 from ..db.private import PrivateReader
 from ..db.rows import Connection, column, select
 from .row_cache import query
@@ -45,7 +46,10 @@ class Sampler:
         self._listed = 0
 
     async def contradiction(self, connection: Connection, depth: int = QUICK) -> str:
-        """What is wrong with the tables, or empty. Entries may be applied meanwhile."""
+        """Says what is wrong with the tables, or nothing. Entries may be applied meanwhile.
+
+        Raises StorageDamaged if one of the sampled entries was changed.
+        """
         await self._list_new_entries(connection)
         ends = (*(first[:depth] for first in self._first.values()), *(last[-depth:] for last in self._last.values()))
         indexes = sorted({index for end in ends for index in end})
@@ -61,12 +65,28 @@ class Sampler:
             self._last[kind] = [*self._last.get(kind, ()), *last][-THOROUGH:]
         self._listed = max(applied, self._listed)
 
-    async def _check(self, connection: Connection, indexes: Sequence[int]) -> str:
+    async def _read(self, connection: Connection, indexes: Sequence[int]) -> dict[int, Entry]:
         entries = await self._private.entries(connection, [index for index in indexes if index > self._inherited])
         for header, public in await select(connection, _ENTRIES, ([*{*indexes} - {*entries}],)):
             await take_turn()
             entry = parse(header, public)
             entries[entry.index] = entry
+        return entries
+
+    async def _require_each_readable(self, connection: Connection, indexes: Sequence[int]) -> None:
+        """Reads them one by one, because a damaged header does not say which entry it belongs to."""
+        for index in indexes:
+            try:
+                await self._read(connection, [index])
+            except EntryError as error:
+                raise damaged_entry(index, str(error)) from error
+
+    async def _check(self, connection: Connection, indexes: Sequence[int]) -> str:
+        try:
+            entries = await self._read(connection, indexes)
+        except EntryError:
+            await self._require_each_readable(connection, indexes)
+            raise
         expected: dict[str, list[tuple[int, Put]]] = {}
         for index, entry in entries.items():
             await take_turn()

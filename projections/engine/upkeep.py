@@ -13,6 +13,7 @@ from ...ledger.machine import StateMachine
 from ...ledger.store.lane import with_options
 from ...ledger.store.vault import Vault
 from ...voting.events import KINDS
+from ..db.damage import StorageDamaged, with_remedy
 from ..db.rows import Connection, column, select
 from .applied_view import UNKNOWN_KIND
 from .consistency import QUICK, THOROUGH, Sampler
@@ -23,13 +24,13 @@ log = logging.getLogger("ballot.projections")
 
 CHECK_S, SOONEST_S = 30.0, 1.0
 LOG_EVERY = 10_000
-REMEDY = "run `ballot node rebuild`, or on a single server `ballot host rebuild`"
 
 _APPLIED = "select coalesce(max(index), 0) from ledger_applied"
 _DATE_CLEARING = "update ledger_cleared set cleared_at = (" + _APPLIED + ") where cleared_at is null"
 _TAKE_OVER = """
 insert into ledger_projection (version, inherited) values (%s, %s)
 on conflict (one) do update set version = excluded.version, inherited = excluded.inherited"""
+_DISTRUST = "update ledger_projection set damage = %s"
 _UNKNOWN_KINDS = "select kind, count(*) from skipped_entries where reason = %s group by kind"
 
 
@@ -64,10 +65,22 @@ async def _skipped_before_upgrade(connection: Connection, vault: Vault) -> str:
     for index in await column(connection, "select index from skipped_entries order by index limit 1"):
         return f"entry {index}"
     [applied] = await column(connection, _APPLIED)
-    if found := await Sampler(vault, applied).contradiction(connection, THOROUGH):
-        return found
-    await connection.execute(_TAKE_OVER, (VERSION, applied))
+    try:
+        if found := await Sampler(vault, applied).contradiction(connection, THOROUGH):
+            return found
+        await connection.execute(_TAKE_OVER, (VERSION, applied))
+    except StorageDamaged as damage:  # A rebuild would fail at that entry.
+        async with connection.transaction():
+            await connection.execute(_TAKE_OVER, (VERSION, applied))
+            await connection.execute(_DISTRUST, (damage.finding,))
     return ""
+
+
+async def _finding(sampler: Sampler, connection: Connection, depth: int) -> str:
+    try:
+        return await sampler.contradiction(connection, depth)
+    except StorageDamaged as damage:
+        return damage.finding
 
 
 class TableWatch:
@@ -94,14 +107,14 @@ class TableWatch:
             self._suspicious.set()
 
     async def damage(self, depth: int = QUICK) -> str:
-        """What contradicts the log and what to do about it, or empty. It is remembered until a rebuild."""
+        """Says what is wrong with tables or log and what to do, or nothing. It is remembered until a rebuild."""
         async with await AsyncConnection.connect(self._dsn, autocommit=True) as connection:
             self._unknown = await select(connection, _UNKNOWN_KINDS, (UNKNOWN_KIND,))
             [(inherited, found)] = await select(connection, "select inherited, damage from ledger_projection")
             self._sampler = self._sampler or Sampler(self._vault, inherited)
-            if not found and (found := await self._sampler.contradiction(connection, depth)):
-                await connection.execute("update ledger_projection set damage = %s", (found,))
-        return found and f"this node's tables contradict its log: {found}. To repair them, {REMEDY}"
+            if not found and (found := await _finding(self._sampler, connection, depth)):
+                await connection.execute(_DISTRUST, (found,))
+        return found and with_remedy(found)
 
     async def until_damaged(self) -> str:
         while True:

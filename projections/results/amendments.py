@@ -16,6 +16,7 @@ from ..db.rows import Connection
 from ..elections import corrections, queries
 from ..elections.queries import ElectionRow
 from .decisions import decided
+from .published_tally import published_tally
 
 _DRAFT_KINDS = frozenset(("ElectionDrafted", "ElectionAmended"))
 
@@ -49,7 +50,7 @@ async def amendment_mismatches(
     standing = {origins[amendment] for amendment in carried if amendment not in annulled_at}
     # A further round is part of its first round's decision, until it is annulled.
     annulled_rounds = [vote for vote in annulled_at if drafts[vote].first_round and vote in motions]
-    carried |= {vote: vote for vote in annulled_rounds if _is_carried_by_count(votes[vote])}
+    carried |= {vote: vote for vote in annulled_rounds if await _is_carried_by_count(connection, votes[vote])}
     # A motion may have been reworded for an earlier attempt of the same words, which was annulled since.
     opened_at = {
         amendment: min(
@@ -87,8 +88,9 @@ async def _carrying_round(connection: Connection, amendment: ElectionRow) -> byt
     return unb64(decisions[0].rounds[-1].election) if decisions else None
 
 
-def _is_carried_by_count(vote: ElectionRow) -> bool:
-    results = msgspec.json.decode(vote.tally)["questions"] if vote.tally else ()
+async def _is_carried_by_count(connection: Connection, vote: ElectionRow) -> bool:
+    tally = await published_tally(connection, vote)
+    results = msgspec.json.decode(tally)["questions"] if tally else ()
     return any(result.get("verdict") == "carried" for result in results)
 
 

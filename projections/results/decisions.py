@@ -39,6 +39,7 @@ from ..elections.rounds import bare_election, compared_roll, family_of
 from ..meetings import meetings
 from ..roll.rolls import version as roll_version
 from .plain_ballots import answers_of
+from .published_tally import published_tally
 
 T = TypeVar("T")
 R = TypeVar("R", t.Ruling, t.Withdrawal)
@@ -324,7 +325,7 @@ async def _counted(connection: Connection, opened: OpenedRound) -> CountedRound:
         ruling if ruling.at <= row.ruled_at else msgspec.structs.replace(ruling, taken_back_us=0)
         for ruling in (await rulings_of(connection, row.election) if row.rulings else [])[: row.rulings]
     ]
-    counted = opened.counted(rulings, b64, row.tally)
+    counted = opened.counted(rulings, b64, await published_tally(connection, row))
     if not (
         counted.definition.needs_quorum and row.meeting and (meeting := await meetings.meeting(connection, row.meeting))
     ):

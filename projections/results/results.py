@@ -27,6 +27,7 @@ from ..meetings.lineage import read_lineage
 from ..roll import paper
 from .amendments import amendment_mismatches
 from .decisions import decided, rulings_of, unopposed_in_draft
+from .published_tally import published_tally
 from .result_notes import bases_of, silent_voters, standing_notices
 
 
@@ -35,9 +36,10 @@ async def load_result(
 ) -> tuple[ResultRecord, Family]:
     """Returns the record, and the family of rounds from which its decisions were derived.
 
-    Without `private`, the record leaves open whether the wording took in the amendments.
+    Without `private`, the record leaves open whether the wording took in the amendments. Raises StorageDamaged.
     """
-    tally: CountDocument | None = msgspec.json.decode(row.tally) if row.tally else None
+    document = await published_tally(connection, row)
+    tally: CountDocument | None = msgspec.json.decode(document) if document else None
     family = await decided(connection, row.election) if tally else Family()
     standings = family.questions(row.election)
     decisions = [standing.decision for standing in standings]

@@ -7,9 +7,12 @@ from psycopg.conninfo import make_conninfo
 
 from ballot.ledger.store.migrate import migrate
 from ballot.ledger.store.vault import Vault
+from ballot.projections.db.rows import column
+from ballot.projections.elections import queries
 from ballot.projections.engine.machine import ElectionMachine
 from ballot.projections.engine.rebuild import rebuild
 from ballot.projections.engine.upkeep import prepare_tables
+from ballot.projections.results.published_tally import published_tally
 from ballot.voting.state import Scope
 from ballot.voting.tables import TABLES
 from tests.promises.archives import FORMATS, archive_name
@@ -29,6 +32,13 @@ async def tables_at_start(dsn, vault):
     return {name: {key: row | {"at": 0} for key, row in table.items()} for name, table in found.items()}
 
 
+async def check_counts_are_served(dsn):
+    async with await connect(dsn) as connection:
+        for election in await column(connection, "select election from elections"):
+            row = await queries.election(connection, election)
+            assert await published_tally(connection, row) == (row.tally or b"")
+
+
 @pytest.mark.parametrize("file", FORMATS, ids=archive_name)
 async def test_it_has_the_same_rows_afterwards(superuser, dsn, file, caplog):
     with tarfile.open(file) as archive:
@@ -41,6 +51,7 @@ async def test_it_has_the_same_rows_afterwards(superuser, dsn, file, caplog):
             migrate(earlier)
             await prepare_tables(earlier, vault)
             assert "skipped entries" not in caplog.text
+            await check_counts_are_served(earlier)
             before = await tables_at_start(earlier, vault)
             await rebuild(earlier, vault, lambda applied, target: None)
             after = await tables_at_start(earlier, vault)

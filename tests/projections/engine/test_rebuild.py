@@ -8,12 +8,17 @@ import pytest
 from ballot.ledger.format.entry import EntryError
 from ballot.ledger.format.newer import VERSION
 from ballot.ledger.store.applier import Applier
+from ballot.projections.db.damage import StorageDamaged
 from ballot.projections.db.rows import column, select
+from ballot.projections.elections import queries
+from ballot.projections.elections.rounds import family_of
 from ballot.projections.engine import rebuild as rebuilding
 from ballot.projections.engine.consistency import THOROUGH
 from ballot.projections.engine.machine import ElectionMachine
 from ballot.projections.engine.rebuild import FOLDED, SUMS, Rebuild, is_under_way, rebuild
 from ballot.projections.engine.upkeep import TableWatch, prepare_tables
+from ballot.projections.results.decisions import counted_rounds
+from ballot.projections.results.published_tally import published_tally
 from ballot.voting import events as e
 from ballot.voting.election.book import happens
 from tests.support.stores import VAULT
@@ -198,6 +203,81 @@ async def test_a_damaged_log_leaves_the_tables_as_they_are(dsn, superuser):
         await rebuild(dsn, VAULT, quietly)
     assert await tables(dsn) == before
     await execute(dsn, f"drop schema {rebuilding.REBUILD_SCHEMA} cascade")
+
+
+async def change_entry(superuser, index, change):
+    update = f"update ledger_entry set {change} where index = {index}"
+    await execute(superuser, f"set session_replication_role = replica; {update}")
+
+
+@pytest.mark.parametrize("is_upgrade", [False, True])
+@pytest.mark.parametrize(
+    ("kind", "change"), [("ElectionDrafted", "public = public || 'x'"), ("ElectionClosed", "header = 'x'")]
+)
+async def test_a_changed_entry_is_named_with_its_remedy_and_remembered(dsn, superuser, kind, change, is_upgrade):
+    await run_node(dsn, one_election())
+    [index] = [entry.index for entry in one_election() if entry.kind == kind]
+    await change_entry(superuser, index, change)
+    if is_upgrade:
+        await execute(dsn, "delete from ledger_projection")
+    await prepare_tables(dsn, VAULT)
+    damage = await watch(dsn).damage()
+    assert f"log is damaged at entry {index}" in damage and "replace this node" in damage
+    assert "ballot node rebuild" not in damage
+    await execute(superuser, f"set session_replication_role = replica; delete from ledger_entry where index = {index}")
+    assert await watch(dsn).damage() == damage
+
+
+async def election_rows(connection):
+    return [
+        await queries.election(connection, name) for name in await column(connection, "select election from elections")
+    ]
+
+
+async def test_every_sound_count_is_served(dsn):
+    await run_node(dsn, every_kind())
+    async with await connect(dsn) as connection:
+        rows = await election_rows(connection)
+        assert any(row.tally for row in rows)
+        assert [await published_tally(connection, row) or None for row in rows] == [row.tally for row in rows]
+
+
+@pytest.mark.parametrize(
+    "edit",
+    ["tally = tally || ' '", "tally = null, tally_at = null", "tally_digest = ''", "tally_at = 1", "tally_at = 999"],
+)
+async def test_an_edited_count_stops_the_node_until_a_rebuild(dsn, edit):
+    await run_node(dsn, one_election())
+    await execute(dsn, f"update elections set {edit}")
+    async with await connect(dsn) as connection:
+        [row] = await election_rows(connection)
+        with pytest.raises(StorageDamaged, match="ballot node rebuild") as refusal:
+            await published_tally(connection, row)
+        assert await watch(dsn).damage() == str(refusal.value)
+        await rebuild(dsn, VAULT, quietly)
+        with pytest.raises(StorageDamaged):
+            await published_tally(connection, row)
+    assert await watch(dsn).damage() == "", "a row that was read before the rebuild raises no new alarm"
+
+
+async def test_no_decision_is_derived_from_an_edited_count(dsn):
+    await run_node(dsn, one_election())
+    await execute(dsn, "update elections set tally = tally || ' '")
+    async with await connect(dsn) as connection:
+        [row] = await election_rows(connection)
+        with pytest.raises(StorageDamaged):
+            await counted_rounds(connection, await family_of(connection, row.election))
+
+
+@pytest.mark.parametrize("change", ["public = public || 'x'", "index = 999"])
+async def test_a_count_whose_entry_is_damaged_is_refused_without_blaming_the_tables(dsn, superuser, change):
+    await run_node(dsn, one_election())
+    async with await connect(dsn) as connection:
+        [row] = await election_rows(connection)
+        await change_entry(superuser, row.tally_at, change)
+        with pytest.raises(StorageDamaged, match=f"log is damaged at entry {row.tally_at}"):
+            await published_tally(connection, row)
+        assert await column(connection, "select damage from ledger_projection") == [""]
 
 
 async def test_a_rebuild_needs_room(dsn, tmp_path, monkeypatch):
