@@ -19,7 +19,7 @@ from ..format.recovery import nodes_in_words
 from ..peers.transport import PeerLost, Transport
 from ..raft.core import LEADER, RaftCore
 from ..raft.messages import Number
-from ..raft.survey import Report, Survey
+from ..raft.survey import PeerReport, Survey
 from ..store.table import LogTable
 from .changes import Members, is_own_recovery
 from .orders import check_change
@@ -44,8 +44,8 @@ class _Status(msgspec.Struct, frozen=True):
     abstains: bool = False
     members_since: Number = 0
 
-    def report(self) -> Report:
-        return Report(self.term, self.last, self.voters, self.role == LEADER, self.last > 1 or self.abstains)
+    def report(self) -> PeerReport:
+        return PeerReport(self.term, self.last, self.voters, self.role == LEADER, self.last > 1 or self.abstains)
 
 
 class Rejoin:

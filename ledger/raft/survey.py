@@ -5,10 +5,10 @@ the others rely. So it takes a term above all of theirs, which ends its old prom
 next leader is elected without it, and therefore has every committed entry.
 
 >>> survey = Survey(3, founders=(1, 2, 3), contacts=(1, 2))
->>> survey.reports[1] = Report(term=7, last=90, voters=(1, 2, 3), is_leader=True, has_history=True)
+>>> survey.reports[1] = PeerReport(term=7, last=90, voters=(1, 2, 3), is_leader=True, has_history=True)
 >>> survey.awaited
 [2]
->>> survey.reports[2] = Report(term=7, last=88, voters=(1, 2, 3), is_leader=False, has_history=True)
+>>> survey.reports[2] = PeerReport(term=7, last=88, voters=(1, 2, 3), is_leader=False, has_history=True)
 >>> survey.admission(term_limit=1000, is_overdue=False)
 Admission(term=8, abstains=True)
 """
@@ -21,7 +21,7 @@ from .quorum import has_majority
 
 
 @dataclass(frozen=True, slots=True)
-class Report:
+class PeerReport:
     """What a peer says of itself. `has_history`: it has entries after the genesis, or knows that there are some."""
 
     term: int
@@ -48,7 +48,7 @@ class Survey:
         self._founders = frozenset(founders)
         self._voters = self._founders
         self._changed_at = 0  # The entry that put `_voters` in force, or 0 while they are the founders.
-        self.reports: dict[int, Report] = {}
+        self.reports: dict[int, PeerReport] = {}
 
     def learn_voters(self, index: int, voters: Collection[int]) -> None:
         """Notes a committed change of members. Only this can end the wait for a voter that was removed."""

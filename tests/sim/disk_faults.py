@@ -2,7 +2,7 @@
 
 from ballot.ledger.raft.messages import HardState
 from ballot.ledger.raft.quorum import has_majority
-from ballot.ledger.raft.survey import Report, Survey
+from ballot.ledger.raft.survey import PeerReport, Survey
 from tests.sim.faults import Faults
 from tests.sim.node import Tables
 from tests.sim.opening import BAD
@@ -148,7 +148,7 @@ class DiskFaults(Faults):
         is_lie = peer.id == BAD and self.world.profile.lie_every and self.world.random() < 0.3
         term = IMPOSSIBLE_TERM if is_lie else core.term
         has_history = core.log.last_index > self._first or core.abstains
-        report = Report(term, core.log.last_index, core.log.conf.voters, core.leadership is not None, has_history)
+        report = PeerReport(term, core.log.last_index, core.log.conf.voters, core.leadership is not None, has_history)
         changes = [peer.entry(index) for index in core.log.conf_indexes if self._first < index <= core.commit]
         return peer.id, report, changes
 

@@ -3,7 +3,7 @@
 import pytest
 
 from ballot.ledger.raft.belief import MAX_TERM_STEP
-from ballot.ledger.raft.survey import Admission, Report, Survey
+from ballot.ledger.raft.survey import Admission, PeerReport, Survey
 from tests.support.guards import fails_without, instead
 
 FOUNDERS = (1, 2, 3)
@@ -11,11 +11,11 @@ FIRST_START = Admission(0, abstains=False)
 
 
 def empty(term=0, voters=FOUNDERS):
-    return Report(term, 1, voters, is_leader=False, has_history=False)
+    return PeerReport(term, 1, voters, is_leader=False, has_history=False)
 
 
 def sound(term=5, voters=FOUNDERS, *, is_leader=False, last=50):
-    return Report(term, last, voters, is_leader, has_history=True)
+    return PeerReport(term, last, voters, is_leader, has_history=True)
 
 
 def admission(survey, reports, *, is_overdue=False):
