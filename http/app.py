@@ -181,7 +181,7 @@ def create_app(deps: Deps) -> Application:
     app = Application(middleware=around)
     app.add(services, *(kind(services) for kind in ROUTES), *(kind(services, OPERATIONS) for kind in INDEXES))
     asked = [*deps.settings.public_urls.values(), deps.settings.casts_url]
-    site = static.Pages(asked)
+    site = static.Pages(asked, recoveries=deps.settings.accepted_recoveries)
     app.add_sink(site.answer, static.ROUTE)
     app.add_sink(help_pages.HelpPages(site).answer, help_pages.ROUTE)
     app.add_sink(reference.answer, reference.ROUTE)

@@ -54,7 +54,7 @@ class HttpSettings:
     `status_file`: where `ballot host` writes how its machine is.
     `trusted_proxies`: if there are any, only they and this machine may forward an address or read the metrics.
     `members_only`: the log and its elections are shown only to people with a role, on a roll, or invited as trustees.
-    `provider`: the organisation's own sign-in.
+    `provider`: the organisation's own sign-in. `accepted_recoveries`: the hashes of those that the pages follow.
     """
 
     node: int
@@ -69,6 +69,7 @@ class HttpSettings:
     site: str = ""
     public_urls: Mapping[int, str] = field(default_factory=dict)
     casts_url: str = ""
+    accepted_recoveries: frozenset[bytes] = field(default=frozenset(), kw_only=True)
     local: Path | None = None
     status_file: Path | None = None
     mailbox: Path | None = None

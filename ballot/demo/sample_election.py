@@ -107,7 +107,8 @@ def _address(number: int) -> str:
 async def hold(settings: Settings) -> None:
     """Publishes this version's pages in the log, and holds the election, but never in a log with real ones."""
     assert settings.local is not None and settings.mailbox is not None, "`ballot up` sets both"
-    await publish_pages(settings, sha256(own_manifest(settings.public_urls, settings.casts_url)).digest())
+    manifest = own_manifest(settings.public_urls, settings.casts_url, settings.accepted_recoveries)
+    await publish_pages(settings, sha256(manifest).digest())
     state = LocalState(settings.local)
     if state.sample.election and not state.sample.doing:
         return

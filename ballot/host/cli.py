@@ -91,6 +91,11 @@ SETTINGS = (
     click.option("--https-port", type=PORT, help="The port of the site, if it is not 443."),
     click.option("--peer-port", type=PORT, help="Hosts of a cluster use this port and the next, if not 7100 and 7101."),
     click.option("--redis-of", metavar="NODE", type=click.IntRange(1), help="Whose Redis the hosts of a cluster use."),
+    click.option(
+        "--accept-recovery",
+        metavar="HASH,...",
+        help="All recoveries from a lost majority that the pages accept. A restore adds its own.",
+    ),
     click.option("--acme", metavar="URL", help="The directory of another certificate authority than Let's Encrypt."),
     click.option(
         "--name-server", metavar="IP[#PORT]", help="Whom the checks ask about names, if not the machine's own."

@@ -67,6 +67,7 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
     peer_port: int = PEER_PORT
     acme: str = LETS_ENCRYPT
     name_server: str = ""
+    accept_recovery: str = ""
     redis_of: int = 1
     node: int = 1
     hosts: tuple[ClusterHost, ...] = ()

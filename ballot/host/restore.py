@@ -22,9 +22,10 @@ import psycopg
 from psycopg import AsyncConnection
 
 from ..http.actions.roll_parsing import SALT_BYTES
+from ..ledger.format.entry import Entry
 from ..node.config import Settings
 from ..node.operator import record
-from ..node.recover import end_api_keys, recover, without_duties
+from ..node.recover import end_api_keys, recover, recoveries_to_accept, without_duties
 from ..projections.db.private import PrivateReader, addresses_in
 from ..projections.db.rows import Connection, column, select
 from ..projections.elections import committee, queries, trustees
@@ -89,7 +90,10 @@ def restore(
             others = {one.node: (one.name, config.peer_port) for one in head.belongings.config.hosts}
             others.pop(config.node, None)
             settings = replace(servers.node.settings, peers=others)
-            said = asyncio.run(_go_on(settings, force=is_rehearsal))
+            recovery, said = asyncio.run(_go_on(settings, force=is_rehearsal))
+            if accepted := recoveries_to_accept(settings, recovery):
+                config = msgspec.structs.replace(config, accept_recovery=accepted)
+                said.append("The pages accept this recovery. Make any pages in one file again, with --accept-recovery.")
             said += asyncio.run(_what_may_be_back(settings))
             with psycopg.connect(settings.dsn) as connection:
                 # The first admin gets no roles again that were withdrawn.
@@ -127,7 +131,8 @@ async def _what_may_be_back(settings: Settings) -> list[str]:
     ]
 
 
-async def _go_on(settings: Settings, *, force: bool) -> list[str]:
+async def _go_on(settings: Settings, *, force: bool) -> tuple[Entry, list[str]]:
+    """Recovers, and settles the elections. Returns the recovery's entry, and what the operator is told."""
     entry = await recover(settings, force=force, confirm=lambda plan: True, restored=True)
     assert entry is not None
     said = [
@@ -143,7 +148,7 @@ async def _go_on(settings: Settings, *, force: bool) -> list[str]:
         for election, scheme, status in await select(connection, _ELECTIONS):
             if Status(status) in node_scheme(scheme or DEFAULT_SCHEME).endangered_by_restore:
                 said.append(await _settle(settings, connection, election))
-    return said
+    return entry, said
 
 
 async def _settle(settings: Settings, connection: Connection, name: bytes) -> str:

@@ -12,6 +12,7 @@ import click
 import idna
 import msgspec
 
+from ..http.pages.recoveries import read_recoveries, write_recoveries
 from ..http.plumbing.proxies import read_networks
 from ..http.signin.provider import RETURN_PATH, read_domains, read_issuer
 from ..keys.make import init_keys
@@ -108,6 +109,13 @@ def _trusted_proxy(text: str) -> str:
         raise HostError(f"--trusted-proxy {error}") from error
 
 
+def _recoveries(text: str) -> str:
+    try:
+        return write_recoveries(read_recoveries(text))
+    except ValueError as error:
+        raise HostError(f"--accept-recovery {error}") from error
+
+
 def _name_server(text: str) -> str:
     address, mark, port = text.partition("#")
     if text and not (is_ip_address(address) and (not mark or (port.isdecimal() and 0 < int(port) < 65536))):
@@ -147,6 +155,7 @@ READERS: dict[str, Callable[[str], str]] = {
     "address": _own_address,
     "proxy_address": _proxy_address,
     "trusted_proxy": _trusted_proxy,
+    "accept_recovery": _recoveries,
     "name_server": _name_server,
     "oidc_issuer": _issuer,
     "oidc_client": str.strip,

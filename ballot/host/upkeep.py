@@ -210,9 +210,8 @@ class Upkeep:
         """Publishes which pages are served, and notes that this version has the database now."""
         settings = self._servers.node.settings
         if self._config.is_first:
-            asyncio.run(
-                publish_pages(settings, sha256(own_manifest(settings.public_urls, settings.casts_url)).digest())
-            )
+            manifest = own_manifest(settings.public_urls, settings.casts_url, settings.accepted_recoveries)
+            asyncio.run(publish_pages(settings, sha256(manifest).digest()))
         replace_file(self._folder.version, __version__.encode())
         self.has_served = True
 

@@ -141,14 +141,15 @@ def node_recover(confirmed: bool, force: bool, restored: bool) -> None:
     2. Stop this node. If several nodes are left, run this command on each one, but do not confirm. Choose the one
        whose last entry has the highest term and, among equal terms, the highest index.
     3. Run this command there, with the node's environment. It keeps all entries and makes this the only member.
-    4. Start the node, and add new ones under new numbers: `ballot keys node`, `ballot node add`.
+    4. Set BALLOT_ACCEPT_RECOVERY as printed, so that the pages accept the recovery.
+    5. Start the node, and add new ones under new numbers: `ballot keys node`, `ballot node add`.
 
     If not even one node is left, restore a dump of one into an empty database. Use that node's secrets and an empty
     state folder, and give --restored. Everything after the dump is lost, and all API keys end.
     """
     import psycopg
 
-    from .recover import end_api_keys, recover, without_duties
+    from .recover import end_api_keys, recover, recoveries_to_accept, without_duties
 
     settings = settings_or_exit()
 
@@ -161,6 +162,11 @@ def node_recover(confirmed: bool, force: bool, restored: bool) -> None:
     if entry is None:
         raise click.ClickException("not recovered: nothing was changed")
     click.echo(f"recovered, entry {entry.index}: start node {settings.node}")
+    if accepted := recoveries_to_accept(settings, entry):
+        click.echo("browsers refuse to vote until this node, and each one that you add, runs with this setting:")
+        click.echo(f"  BALLOT_ACCEPT_RECOVERY={accepted}")
+        click.echo("then run `ballot pages publish`, and make any pages in one file again, with --accept-recovery")
+        click.echo("on Swarm, set it in swarm-stack.yml; on a host, use `ballot host install --accept-recovery`")
     click.echo(f"publish the hash of that entry, by which voters accept it: {entry.hash.hex()}")
 
     async def end_keys() -> str:

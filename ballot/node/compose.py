@@ -80,6 +80,7 @@ def _app_settings(settings: Settings) -> HttpSettings:
         site=settings.site_url,
         public_urls=settings.public_urls,
         casts_url=settings.casts_url,
+        accepted_recoveries=settings.accepted_recoveries,
         local=settings.local,
         status_file=settings.status_file,
         mail_sender=settings.mail_from,

@@ -15,6 +15,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 from psycopg.conninfo import conninfo_to_dict, make_conninfo
 
+from ..http.pages.recoveries import read_recoveries
 from ..http.plumbing.proxies import Network, read_networks
 from ..http.signin.provider import OpenIdProvider, read_domains, read_issuer
 from ..keepalives import POSTGRES_OPTIONS
@@ -84,6 +85,7 @@ class Settings:
     purge_s: int = 300
     imap_url: str = field(default="", repr=False)
     imap_password: str = field(default="", repr=False)
+    accepted_recoveries: frozenset[bytes] = frozenset()
 
     @property
     def socket(self) -> Path:
@@ -197,6 +199,13 @@ def _trusted_proxies(text: str) -> tuple[Network, ...]:
         return read_networks(text)
     except ValueError as error:
         raise ConfigError(f"BALLOT_TRUSTED_PROXIES {error}") from None
+
+
+def _accepted_recoveries(text: str) -> frozenset[bytes]:
+    try:
+        return read_recoveries(text)
+    except ValueError as error:
+        raise ConfigError(f"BALLOT_ACCEPT_RECOVERY {error}") from None
 
 
 def _is_number(text: str) -> bool:
@@ -338,6 +347,7 @@ def read_settings(environment: Mapping[str, str] | None = None) -> Settings:
         local=Path(env["BALLOT_LOCAL"]) if env.get("BALLOT_LOCAL") else None,
         status_file=Path(env["BALLOT_STATUS_FILE"]) if env.get("BALLOT_STATUS_FILE") else None,
         casts_url=env.get("BALLOT_CASTS_URL", "").rstrip("/"),
+        accepted_recoveries=_accepted_recoveries(env.get("BALLOT_ACCEPT_RECOVERY", "")),
         turnout_s=number("TURNOUT_S", 20, least=2),
         migrate=number("MIGRATE", 1) == 1,
         held_ms=number("HELD_MS", 0, least=0),

@@ -8,6 +8,7 @@ from pathlib import Path
 import click
 
 from ..errors import in_one_line
+from ..replay.options import accept_option
 from .config import settings_or_exit
 
 ADDRESS = re.compile(r"https?://[A-Za-z0-9.-]+(:\d+)?/?|https?://\[[0-9a-fA-F:]+\](:\d+)?/?")
@@ -51,7 +52,8 @@ def publish_command() -> None:
 @click.argument("page", type=click.Choice(["vote", "meeting", "trustee", "manage"]))
 @click.argument("nodes", nargs=-1, required=True, metavar="URL...")
 @click.option("--out", type=click.Path(dir_okay=False, path_type=Path), help="The file to write.  [default: PAGE.html]")
-def file_command(page: str, nodes: tuple[str, ...], out: Path | None) -> None:
+@accept_option
+def file_command(page: str, nodes: tuple[str, ...], out: Path | None, accepted: frozenset[bytes]) -> None:
     """Save a page as one HTML file, which people open from their own disk.
 
     PAGE is vote (for voters), meeting (for its members), trustee, or manage (the organiser's console). URL... are the
@@ -61,15 +63,16 @@ def file_command(page: str, nodes: tuple[str, ...], out: Path | None) -> None:
       ballot pages file vote https://n1.example.org https://n2.example.org
       open vote.html#ELECTION    (copy what comes after the # in the mailed link)
 
-    Everybody who makes this file from the same version and addresses gets the same SHA-256, which is printed. Publish
-    it in another way than the file.
+    Everybody who makes this file from the same version, addresses and recoveries gets the same SHA-256, which is
+    printed. Publish it in another way than the file.
     """
     from ..http.pages.single_file import single_file
     from ..http.pages.static import FOLDER
 
     if wrong := [url for url in nodes if not ADDRESS.fullmatch(url)]:
         raise click.UsageError(f"{wrong[0]} is not an address like https://vote.example.org")
-    data, path = single_file(FOLDER, page, nodes), out or Path(f"{page}.html")
+    data = single_file(FOLDER, page, nodes, accepted)
+    path = out or Path(f"{page}.html")
     path.write_bytes(data)
     click.echo(f"{sha256(data).hexdigest()}  {path}")
 
@@ -78,4 +81,4 @@ def _manifest() -> bytes:
     from ..http.pages.static import own_manifest
 
     settings = settings_or_exit()
-    return own_manifest(settings.public_urls, settings.casts_url)
+    return own_manifest(settings.public_urls, settings.casts_url, settings.accepted_recoveries)

@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from psycopg import AsyncConnection
 
+from ..http.pages.recoveries import write_recoveries
 from ..ledger.client import LedgerClient
 from ..ledger.format.entry import Entry
 from ..ledger.format.members import Membership
@@ -55,6 +56,11 @@ async def recover(
         return await survivor.go_on(recovery)
     finally:
         await survivor.close()
+
+
+def recoveries_to_accept(settings: Settings, recovery: Entry) -> str:
+    """Returns the new value of BALLOT_ACCEPT_RECOVERY, or "" if the recovery replaced nobody and so needs none."""
+    return write_recoveries(settings.accepted_recoveries | {recovery.hash}) if recovery.fields.get("lost") else ""
 
 
 @asynccontextmanager

@@ -5,13 +5,14 @@ and the policy. The manifest has the hash of what is served at each address, wit
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from hashlib import sha256
 from pathlib import Path
 from urllib.parse import urljoin
 
 from ...ledger.format.base64url import b64
 from ...voting.definitions import document
+from .recoveries import with_recoveries
 
 INDEX = "index.html"
 PREFIX = re.compile(r"^/v/[0-9a-f]{16}(?=/)")
@@ -23,10 +24,11 @@ def hash_of(content: bytes) -> str:
 
 
 class Manifest:
-    def __init__(self, folder: Path, files: Iterable[Path], policy: str) -> None:
+    def __init__(self, folder: Path, files: Iterable[Path], policy: str, recoveries: Collection[bytes] = ()) -> None:
         contents = {f"/{file.relative_to(folder).as_posix()}": file.read_bytes() for file in files}
         self.hashes = {path: hash_of(content) for path, content in contents.items()}
         self._policy = policy
+        self._recoveries = recoveries
         self.prefix = f"/v/{sha256(self.encode()).hexdigest()[:16]}"
         for path, content in contents.items():
             if path.endswith(".html"):
@@ -35,10 +37,14 @@ class Manifest:
                 self.hashes[self.prefix + path] = self.hashes[path]
 
     def as_served(self, path: str, content: bytes) -> bytes:
-        """Adds the prefix to a page's links. Other files inherit it, because they use relative addresses."""
+        """Adds the accepted recoveries to a page, and the prefix to its links.
+
+        Other files inherit the prefix, because they use relative addresses.
+        """
         if not path.endswith(".html"):
             return content
-        return _LINKED.sub(lambda link: link[1] + self.prefix + urljoin(path, link[2]), content.decode()).encode()
+        page = with_recoveries(content.decode(), self._recoveries)
+        return _LINKED.sub(lambda link: link[1] + self.prefix + urljoin(path, link[2]), page).encode()
 
     def encode(self) -> bytes:
         return document.encode({"default_csp": self._policy, "default_index": INDEX, "files": dict(self.hashes)})

@@ -8,11 +8,13 @@ allows only this script. Only the forms of `import` and `export` that `web/` use
 import json
 import re
 from base64 import b64encode
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from hashlib import sha256
 from pathlib import Path, PurePosixPath
 from posixpath import normpath
 from urllib.parse import urlsplit
+
+from .recoveries import with_recoveries
 
 _IMPORT = re.compile(r'^import (?:\* as (?P<all>\w+)|\{(?P<names>[^}]*)\}) from "(?P<path>[^"]+)";$', re.M)
 _RUN = re.compile(r'^import "(?P<path>[^"]+)";$', re.M)
@@ -123,9 +125,9 @@ def _pairs(names: str) -> list[tuple[str, str]]:
     return [(part[0], part[-1]) for part in parts]
 
 
-def single_file(folder: Path, page: str, nodes: Sequence[str]) -> bytes:
+def single_file(folder: Path, page: str, nodes: Sequence[str], recoveries: Collection[bytes] = ()) -> bytes:
     """The page ("vote", "meeting", "trustee" or "manage") for the nodes at these addresses. Raises PackError."""
-    index = (folder / page / "index.html").read_text("utf-8")
+    index = with_recoveries((folder / page / "index.html").read_text("utf-8"), recoveries)
     links = [(found["rel"], _place(page, found["href"])) for found in _LINK.finditer(index)]
     source = _SCRIPT.search(index)
     assert source, "every page begins with a module"

@@ -6,7 +6,7 @@ Each file is read and compressed once, and again only when the folder changes.
 import asyncio
 import re
 import zlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -86,16 +86,20 @@ def policy(urls: Iterable[str]) -> str:
     )
 
 
-def own_manifest(public_urls: Mapping[int, str], casts_url: str) -> bytes:
+def own_manifest(public_urls: Mapping[int, str], casts_url: str, recoveries: Collection[bytes] = ()) -> bytes:
     """The manifest that a node with these settings serves at /pages.json."""
-    return Manifest(FOLDER, _scan(FOLDER), policy([*public_urls.values(), casts_url])).encode()
+    return Manifest(FOLDER, _scan(FOLDER), policy([*public_urls.values(), casts_url]), recoveries).encode()
 
 
 class _Version:
     """One state of the folder, with the files that have been requested so far."""
 
-    def __init__(self, folder: Path, files: Mapping[Path, tuple[int, int]], policy: str) -> None:
-        self._folder, self.files, self.manifest = folder, files, Manifest(folder, files, policy)
+    def __init__(
+        self, folder: Path, files: Mapping[Path, tuple[int, int]], policy: str, recoveries: Collection[bytes]
+    ) -> None:
+        self._folder = folder
+        self.files = files
+        self.manifest = Manifest(folder, files, policy, recoveries)
         self._pages: dict[str, Page] = {}
 
     async def page(self, path: str) -> Page:
@@ -116,10 +120,11 @@ class _Version:
 class Pages:
     """Answers requests for all addresses outside the API."""
 
-    def __init__(self, urls: Iterable[str], folder: Path = FOLDER) -> None:
+    def __init__(self, urls: Iterable[str], folder: Path = FOLDER, recoveries: Collection[bytes] = ()) -> None:
         """`urls`: where else the pages may send requests: all nodes' public addresses, and the one for ballots."""
         self._folder, self._policy = folder.resolve(), policy(urls)
-        self._version = _Version(self._folder, {}, self._policy)
+        self._recoveries = recoveries
+        self._version = _Version(self._folder, {}, self._policy, recoveries)
         self._scanning, self._next_scan = asyncio.Lock(), 0.0
 
     async def answer(self, req: Request, resp: Response | None, **_: object) -> None:
@@ -157,7 +162,9 @@ class Pages:
         async with self._scanning:
             if self._next_scan <= monotonic():
                 if (files := await asyncio.to_thread(_scan, self._folder)) != self._version.files:
-                    self._version = await asyncio.to_thread(_Version, self._folder, files, self._policy)
+                    self._version = await asyncio.to_thread(
+                        _Version, self._folder, files, self._policy, self._recoveries
+                    )
                 self._next_scan = monotonic() + RESCAN_S
         return self._version
 

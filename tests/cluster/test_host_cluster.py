@@ -1,6 +1,7 @@
 """One host grows to three during a vote, loses one, and replaces it, as the operators type it."""
 
 import asyncio
+import re
 import shlex
 import shutil
 import socket
@@ -146,6 +147,20 @@ async def counts_without(hosts: Hosts, lost: str, election: bytes) -> None:
 @pytest.mark.skipif(not all(map(shutil.which, ("age", "jq"))), reason="on Debian: apt-get install age jq")
 def test_the_first_host_is_replaced_during_a_vote_with_its_site_and_redis(hosts: Hosts) -> None:
     asyncio.run(losing_the_first(hosts))
+
+
+@pytest.mark.long
+def test_the_pages_of_a_restored_cluster_accept_its_recovery(hosts: Hosts) -> None:
+    hosts.grow(SECOND, THIRD)
+    first = hosts.running[FIRST]
+    backup = shutil.copy(first.ballot_host("backup").strip(), hosts.outside.folder)
+    for machine in hosts.running.values():
+        machine.stop()
+    new = hosts.outside.machine("new")
+    report = new.ballot_host("restore", str(backup), "--yes", typed=backup_key(first.output.read_text()))
+    [accepted] = re.findall("[0-9a-f]{64}", report)
+    new.run("--address", "127.0.0.1")
+    assert f'<meta name="recoveries" content="{accepted}" />' in str(ask(f"{hosts.url(FIRST)}/vote/"))
 
 
 def releases_key(machine: Machine, election: bytes, backup: str, key: str) -> bool:

@@ -86,7 +86,7 @@ def test_it_refuses_members_that_were_put_in_force_in_another_log(cluster: Memor
 def test_it_does_not_follow_a_single_node_that_calls_the_others_lost(cluster: MemoryCluster, tmp_path: Path) -> None:
     cluster.recover(1)
     [error] = shown(tmp_path, cluster, [receipt(cluster)])
-    assert error.startswith("Untrusted: ")
+    assert error.startswith("UnconfirmedRecovery: ")
 
 
 def test_it_notices_another_log_than_the_one_it_was_shown_before(cluster: MemoryCluster, tmp_path: Path) -> None:

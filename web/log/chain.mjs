@@ -2,7 +2,7 @@
 // Draws events as a chain. Each row opens to its fields, and to what this browser has verified.
 
 import { BALLOT_KINDS, GROUPS } from "../schemes/events.mjs";
-import { api, explain } from "../ui/api.mjs";
+import { api, explain, UnconfirmedRecovery } from "../ui/api.mjs";
 import { asWritten, notice } from "../ui/components.mjs";
 import { linkButton } from "../ui/controls.mjs";
 import { has, locale, t } from "../ui/i18n.mjs";
@@ -174,6 +174,8 @@ function verdictView(event, verdict, election = "") {
         ${proofView(verdict.proof, event)}
       `;
     case "rejected":
+      if (verdict.error instanceof UnconfirmedRecovery)
+        return notice({ kind: "bad", text: explain(verdict.error).text });
       return notice({
         kind: "bad",
         title: t("log.rejected.about", { reason: verdict.error.message }),

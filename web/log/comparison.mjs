@@ -2,6 +2,7 @@
 // Whether all servers show the same log and the same pages, and who signed for the log.
 
 import { compareNodes } from "../lib/client/compare.mjs";
+import { acceptedRecoveries } from "../ui/api.mjs";
 import { notice, table } from "../ui/components.mjs";
 import { locale, t } from "../ui/i18n.mjs";
 import { html } from "../ui/page.mjs";
@@ -12,9 +13,14 @@ import { comparePages } from "./pages.mjs";
 
 const TAGS = { same: "good", away: "warn", other: "bad" };
 
-/** @param {{number: number, url: string}[]} nodes */
+/**
+ * Compares the servers. Throws UnconfirmedRecovery if all that answer show the same one, which is no disagreement.
+ * @param {{number: number, url: string}[]} nodes
+ */
 export async function compare(nodes) {
-  const [logs, pages] = await Promise.all([compareNodes(nodes), comparePages(nodes)]);
+  const [logs, pages] = await Promise.all([compareNodes(nodes, { acceptedRecoveries }), comparePages(nodes)]);
+  const [first, ...others] = logs.nodes.filter(({ state }) => state !== "away").map(({ recovery }) => recovery);
+  if (first && others.every((other) => other?.hash === first.hash)) throw first;
   return { ...logs, pages };
 }
 

@@ -103,6 +103,7 @@ function view() {
       <div>${election ? electionHeading() : html`<h1>${t("log.title")}</h1><p class="soft">${t("log.about")}</p>`}</div>
       ${state.servers.length ? clusterView(state.servers) : nothing}
     </div>
+    ${verifier.recovery ? notice({ kind: "bad", text: explain(verifier.recovery).text }) : nothing}
     ${serversDisagree() ? notice({ kind: "bad", title: t("log.differ"), text: t("log.differ.about") }) : nothing}
     ${state.chain ? eventsSection(state.chain) : nothing} ${election ? nothing : comparisonSection()}
   `;

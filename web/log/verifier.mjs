@@ -2,14 +2,15 @@
 // Verifies listed events from their raw entries: the hash, the inclusion in a checkpoint, and the nodes' signatures.
 
 import { meaningOf } from "../lib/audit/events.mjs";
-import { Log } from "../lib/client/log.mjs";
-import { NoAnswer, Refused } from "../lib/client/nodes.mjs";
+import { NoAnswer, Refused, UnconfirmedRecovery } from "../lib/client/nodes.mjs";
 import { demand, read } from "../lib/client/reader.mjs";
 import { memoryStore } from "../lib/client/store.mjs";
 import { hex, unbase64url, utf8 } from "../lib/format/bytes.mjs";
 import { isIncluded } from "../lib/format/merkle.mjs";
+import { openLog } from "../ui/open-log.mjs";
 import { shownFields } from "./fields.mjs";
 
+/** @import { Log } from "../lib/client/log.mjs" */
 /** @import { LedgerEvent } from "../lib/client/events.mjs" */
 /**
  * @typedef {{size: number, steps: number, signers: string[], servers: number}} Proof
@@ -20,6 +21,8 @@ import { shownFields } from "./fields.mjs";
 export class Verifier {
   /** @type {WeakMap<LedgerEvent, Verdict>} */
   verdicts = new WeakMap();
+  /** @type {UnconfirmedRecovery | undefined} Once an event has been rejected for that reason. */
+  recovery;
   #account;
   /** @type {Log | undefined} */
   #log;
@@ -43,6 +46,7 @@ export class Verifier {
     try {
       this.verdicts.set(event, await this.#prove(event, election));
     } catch (error) {
+      if (error instanceof UnconfirmedRecovery) this.recovery = error;
       const state = error instanceof NoAnswer || error instanceof Refused ? "unanswered" : "rejected";
       this.verdicts.set(event, { state, error: /** @type {Error} */ (error) });
     }
@@ -71,7 +75,7 @@ export class Verifier {
   /** @param {string} note */
   async #signed(note) {
     if (this.#newest.signed && this.#newest.note === note) return this.#newest.signed;
-    this.#log ??= await Log.open(this.#account.nodes, null, memoryStore());
+    this.#log ??= await openLog(this.#account.nodes, memoryStore());
     const signed = await this.#log.signed(utf8(note));
     this.#newest = { note, signed };
     return signed;

@@ -1,7 +1,6 @@
 // @ts-check
 // A member who is signed in: present or not, and what the meeting's stream has told.
 
-import { Log } from "../lib/client/log.mjs";
 import { bestStore } from "../lib/client/store.mjs";
 import { signAttendance } from "../lib/client/voting-code.mjs";
 import { isNamed } from "../lib/scheme/name.mjs";
@@ -10,6 +9,7 @@ import { api, explain, isSignedOut, recoverFrom, shortForm } from "../ui/api.mjs
 import { ask } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { follow, oneAtATime, pauseMs } from "../ui/live.mjs";
+import { openLog } from "../ui/open-log.mjs";
 import { Work } from "../ui/work.mjs";
 import { mayPass, online } from "../vote/paper.mjs";
 import { announcements } from "./announcements.mjs";
@@ -52,7 +52,7 @@ export class Seat extends Work {
   #namedVotesLoading;
   /** @type {import("../lib/client/store.mjs").Store | undefined} */
   device;
-  /** @type {Log | undefined} */
+  /** @type {import("../lib/client/log.mjs").Log | undefined} */
   log;
   reader = new HallReader(api.nodes, api);
   /** @type {Schemas["MeetingView"]["agenda"]} */
@@ -76,7 +76,7 @@ export class Seat extends Work {
     seat.earlierChoices = choices;
     (await loadVoting({ scheme: meeting.list.scheme })).prepare(); // Most votes will have the meeting's scheme.
     seat.device = await bestStore("ballots");
-    seat.log = await Log.open(api.nodes, null, seat.device, api);
+    seat.log = await openLog(api.nodes, seat.device, api);
     seat.log.reader = seat.reader;
     seat.#take(meeting, readAt);
     if (meeting.list.proxies) await seat.readProxies();

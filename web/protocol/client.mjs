@@ -1,1 +1,1 @@
-export { Ballot, NoAnswer, Refused, Untrusted } from "../lib/client/client.mjs";
+export { Ballot, NoAnswer, Refused, UnconfirmedRecovery, Untrusted } from "../lib/client/client.mjs";

@@ -2,16 +2,20 @@
 
 import { Account, isOutsider, isSignedOut, readStatus } from "../lib/client/account.mjs";
 import { LoginStore } from "../lib/client/login-store.mjs";
-import { NoAnswer, Refused, send } from "../lib/client/nodes.mjs";
+import { NoAnswer, Refused, send, UnconfirmedRecovery } from "../lib/client/nodes.mjs";
 import { has, t } from "./i18n.mjs";
 
-export { isOutsider, isSignedOut, NoAnswer, Refused, readStatus };
+export { isOutsider, isSignedOut, NoAnswer, Refused, readStatus, UnconfirmedRecovery };
 
 const OWN = "";
 const list = document.querySelector("meta[name=nodes]");
 /** Whether this page is a file that came from no node: see `ballot pages file`. It names the nodes itself. */
 export const isSingleFile = list !== null;
 const named = list?.getAttribute("content").split(" ") ?? [OWN];
+
+/** The hashes of the recoveries that the operator accepts. They come with the page's code, and never from the API. */
+export const acceptedRecoveries =
+  document.querySelector("meta[name=recoveries]")?.getAttribute("content").split(" ") ?? [];
 
 /** Whether this page is of use only with a role. All others sign in for voting, which needs no password. */
 export const needsRole = document.querySelector("meta[name=signin][content=role]") !== null;
@@ -92,6 +96,9 @@ export function explain(error) {
   if (recoverFrom(error)) return { field: "", text: t("error.offline") };
   if (error instanceof NoAnswer) {
     return { field: "", text: error.waitS ? t("error.busy", { count: error.waitS }) : t("error.offline") };
+  }
+  if (error instanceof UnconfirmedRecovery) {
+    return { field: "", text: `${t("recovery.unconfirmed")} ${t(isSingleFile ? "recovery.file" : "recovery.reload")}` };
   }
   if (!(error instanceof Refused)) {
     return { field: "", text: isSecureContext ? t("error.bug", { detail: error.message }) : t("https") };

@@ -1,7 +1,7 @@
 // The shell of every page: header with the language, the page's own view, and below it whom to ask.
 
 import { network } from "../lib/client/nodes.mjs";
-import { api, isSingleFile, meetNodes } from "./api.mjs";
+import { acceptedRecoveries, api, isSingleFile, meetNodes } from "./api.mjs";
 import { branding, brandingLoaded, logo } from "./branding.mjs";
 import { asWritten, lengthError } from "./components.mjs";
 import { keepLanguage, LANGUAGES, speak, t, wantedLanguage } from "./i18n.mjs";
@@ -161,6 +161,7 @@ export class Page {
       <main id="main" tabindex="-1" class=${wide ? "wide" : ""}>${content}
         ${this.#hasSavedFile ? html`<p class="hint download-hint">${t("download.missing")}</p>` : nothing}</main>
       <footer class="bottom"><div class="bottom-row">
+        ${acceptedRecoveries.length ? html`<p class="recovered">${t("recovery.notice")}</p>` : nothing}
         ${this.#tookDetour ? html`<p role="status">${t("detour")}</p>` : nothing}
         ${this.#help()}${checkLink()}
         ${menu ? nothing : html`<p class="no-print"><a href=${this.guide} target="_blank" hreflang="en">${t("guide")}</a></p>`}

@@ -3,7 +3,15 @@
 import { anonymous, isOutsider, readStatus } from "../lib/client/account.mjs";
 import { Refused } from "../lib/client/nodes.mjs";
 import { alone, partOf } from "../lib/client/store.mjs";
-import { api, casting, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
+import {
+  acceptedRecoveries,
+  api,
+  casting,
+  explain,
+  isSignedOut,
+  recoverFrom,
+  UnconfirmedRecovery,
+} from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
 import { loadProtocol, newestCorrection, Paper } from "./paper.mjs";
 import { hasBegun } from "./screens.mjs";
@@ -22,6 +30,8 @@ export class Booth extends Paper {
   isForgotten = false;
   /** Whether the vote was there when the page was opened: then somebody else may be reading. */
   wasThere = false;
+  /** Whether that vote was recorded before a recovery, which may have lost it. */
+  mayBeLost = false;
   /** Whether this device began a vote that it can no longer finish. */
   isLeftUnsent = false;
   /** @type {import("./devices.mjs").PrivateLink | null} Once the voter has asked for it. */
@@ -203,9 +213,10 @@ export class Booth extends Paper {
   }
 
   /** A ballot was sealed before: nothing else can be cast. Its receipt is void if the vote was cancelled, or lost in a restore. */
-  async #finish({ recorded, castFor }) {
+  async #finish({ recorded, castFor, acceptedRecoveries: earlier = [] }) {
     if (recorded && ["cancelled", "draft"].includes(this.shown?.status)) return this.show("stopped");
     this.wasThere = recorded !== undefined;
+    this.mayBeLost = this.wasThere && acceptedRecoveries.some((hash) => !earlier.includes(hash));
     if (castFor) await this.#loadScheme().catch(recoverFrom); // It decides what is said of the receipt.
     if (this.wasThere) this.isRecorded(recorded);
     else this.send();
@@ -271,7 +282,8 @@ export class Booth extends Paper {
     try {
       this.election = await this.kit.provenElection(voter, this.shown, elector);
     } catch (error) {
-      if (this.letter && error.name === "Untrusted") return this.door.distrust();
+      if (this.letter && error.name === "Untrusted" && !(error instanceof UnconfirmedRecovery))
+        return this.door.distrust();
       throw error;
     }
     if (isBegun && !(await voter.regain(this.election, this.code))) {
@@ -380,7 +392,7 @@ export class Booth extends Paper {
   /** Nothing stays of whoever was here before. */
   #beginAnew(member = "") {
     Object.assign(this, { email: api.user.email, member, marks: [], errors: {}, link: null, recorded: null });
-    Object.assign(this, { wasSealed: false, isOffline: false, isForgotten: false, hasSent: false });
+    Object.assign(this, { wasSealed: false, isOffline: false, isForgotten: false, hasSent: false, mayBeLost: false });
     // A holder's own vote stays where it was before the first proxy came.
     const isHoldersOwn = member && this.kit.isHolder(this.shown) && this.shown.voters[0].id === member;
     const isOwn = !member || (isHoldersOwn && !api.link?.sharesMailbox);

@@ -1,7 +1,7 @@
 // All that a vote needs after its first screen, loaded while the voter types.
 
-import { Log } from "../lib/client/log.mjs";
 import { loadVoting } from "../lib/scheme/voter.mjs";
+import { openLog } from "../ui/open-log.mjs";
 import { DEVICE_SCREENS } from "./devices.mjs";
 import { INCLUSION_SCREENS } from "./inclusion.mjs";
 import { BALLOT_SCREENS } from "./marking.mjs";
@@ -26,6 +26,6 @@ export const SCREENS = { ...BALLOT_SCREENS, ...DEVICE_SCREENS, ...INCLUSION_SCRE
 /** @param {SchemeVoting} [scheme] The default one, unless it is given. */
 export async function voter(account, store, casting, scheme) {
   const { Voter } = scheme ?? (await loadVoting());
-  const log = await Log.open(account.nodes, null, store, account);
+  const log = await openLog(account.nodes, store, account);
   return new Voter(account, log, store, casting);
 }

@@ -57,6 +57,7 @@ function recorded(booth, { ask, done, next }) {
       <h1>${t("vote.recorded")}</h1>
       <p>${t("vote.signed")}</p>
     </div>
+    ${booth.mayBeLost ? notice({ kind: "warn", text: html`${t("vote.recovered")} <a href="/check/#${booth.id}" target="_blank">${t("verify")}</a>` }) : nothing}
     ${booth.wasSealed ? notice({ kind: "warn", text: t("vote.earlier") }) : nothing}
     ${whatComes(booth.shown ?? {})} ${countWait(booth.shown ?? {})} ${wrong(booth.problem)}
     ${receiptAdvice(booth)}

@@ -127,6 +127,7 @@ def test_a_first_installation_in_a_terminal_asks_who_may_read(
         ([NAME, "--behind-proxy", "8000", "--proxy-address", "0.0.0.0"], "needs --trusted-proxy"),
         ([NAME, "--behind-proxy", "8000", "--proxy-address", "proxy"], "takes an IP address"),
         ([NAME, "--behind-proxy", "8000", "--trusted-proxy", "10.0.0.0/33"], "takes IP addresses or networks"),
+        ([NAME, "--accept-recovery", "yes"], "--accept-recovery takes hashes of 64 hex digits"),
         ([NAME, "--admin", "you"], "not an e-mail address"),
     ],
 )

@@ -44,6 +44,7 @@ WRONG = {
     "WORKERS": ["two", "0"],
     "CLOCK_OFFSET_US": ["1.5"],
     "LOG_LEVEL": ["loud"],
+    "ACCEPT_RECOVERY": ["yes", "a" * 63, "a" * 66, "g" * 64, f"{'a' * 64};{'b' * 64}"],
     "MUTEX": ["yes"],
     "WITNESSES": ["witness.example/w1"],
 }

@@ -14,8 +14,9 @@ from ballot.ledger.members.survivor import RecoveryRefused
 from ballot.ledger.store.statefile import Amnesia
 from ballot.local.ports import free_port
 from ballot.node.config import Settings
-from ballot.node.recover import _maybe_running
+from ballot.node.recover import _maybe_running, recoveries_to_accept
 from tests.support.node_settings import settings
+from tests.support.recovered_logs import LAST, recovered
 from tests.world.log import ORIGIN, genesis, members, node_record
 
 
@@ -44,6 +45,12 @@ def test_it_shows_what_it_will_do_and_goes_on_when_the_nodes_number_is_typed(typ
     assert result.output.startswith("the plan, force False\nType 2 to recover")
     assert result.output.splitlines()[-2] == "recovered, entry 1: start node 2"
     assert result.output.splitlines()[-1].startswith("publish the hash of that entry")
+
+
+def test_the_value_to_set_keeps_the_recoveries_that_were_accepted_before() -> None:
+    earlier = "00" * 32
+    recovery = recovered().entries[LAST]
+    assert recoveries_to_accept(settings(ACCEPT_RECOVERY=earlier), recovery) == f"{earlier},{recovery.hash.hex()}"
 
 
 @pytest.mark.parametrize("answer", ["", "1\n", "y\n", "yes\n", "\n"])

@@ -81,6 +81,7 @@ export class ChainCheck {
     }
     if (this.succession === null || this.succession.members === state.members) return;
     state.members = this.succession.members;
+    state.memberLists = this.succession.lists;
     if (entry.kind === RECOVERED) state.recoveredUs = entry.timeUs;
     for (const node of state.members.nodes) this.ownNode(place, node);
   }

@@ -1,7 +1,7 @@
 // One's own ballot in a log that was audited.
 
 import { equal, hex, unbase64 } from "../format/bytes.mjs";
-import { checkReceipt, ReceiptError } from "../format/receipt.mjs";
+import { checkReceipt, leafOf, ReceiptError } from "../format/receipt.mjs";
 
 /** The file is none that the booth, or `ballot voter`, saved after a vote. */
 export class NoReceipt extends Error {}
@@ -23,7 +23,7 @@ export function readReceiptFile(text) {
  * What became of the ballot in a voter's file, and the title of its election:
  * - "counted", "published": it is on the board, as it was cast;
  * - "recorded": the log has it, and the board comes after the close;
- * - "missing": the board is complete, and the ballot that was receipted is not on it;
+ * - "missing": the board is complete, and the ballot that was receipted is not on it; or a recovery lost it;
  * - "other": the receipt is of another log, or proves nothing.
  * @param {import("./state.mjs").AuditState} state
  * @returns {Promise<{found: "counted" | "published" | "recorded" | "missing" | "other", title: string, election: string}>}
@@ -35,17 +35,25 @@ export async function findBallot(state, { eid, body, receipt }) {
   if (election.scheme.ballots(election).some((one) => equal(one, body))) {
     return { ...about, found: election.status === "tallied" ? "counted" : "published" };
   }
-  if (!(await isOfLog(state, receipt, body))) return { ...about, found: "other" };
-  return { ...about, found: election.publishedAt ? "missing" : "recorded" };
+  const found = await fateOf(state, receipt, body);
+  return { ...about, found: found === "recorded" && election.publishedAt ? "missing" : found };
 }
 
-async function isOfLog(state, receipt, body) {
-  try {
-    const { checkpoint } = await checkReceipt(receipt, state.members, body);
-    const root = state.tree.root(Number(checkpoint.size));
-    return root !== null && equal(root, checkpoint.root);
-  } catch (error) {
-    if (error instanceof ReceiptError) return false;
-    throw error;
+/**
+ * Checks a receipt under the members of its time. Those whom a recovery replaced may have signed more than it kept.
+ * @returns {Promise<"recorded" | "missing" | "other">}
+ */
+async function fateOf({ memberLists, recoveries, tree }, receipt, body) {
+  for (const [at, [from, members]] of memberLists.entries()) {
+    const proven = await checkReceipt(receipt, members, body).catch((error) => {
+      if (!(error instanceof ReceiptError)) throw error;
+    });
+    if (!proven || proven.checkpoint.size < from) continue;
+    const { size, root } = proven.checkpoint;
+    const until = Number(memberLists[at + 1]?.[0] ?? Infinity);
+    if (size < until && size <= tree.size && equal(tree.root(Number(size)), root)) return "recorded";
+    if (recoveries.some(({ index }) => index === until))
+      return tree.has(proven.index - 1, leafOf(receipt)) ? "recorded" : "missing";
   }
+  return "other";
 }

@@ -68,6 +68,8 @@ export class AuditState {
   tree = new Tree();
   /** @type {{origin: string, nodes: Node[]} | null} */
   members = null;
+  /** @type {[bigint, {origin: string, nodes: Node[]}][]} Every list of members so far, with the index of its entry. */
+  memberLists = [];
   genesis = NO_BYTES;
   recoveredUs = 0n;
   /** @type {Map<string, import("./election/api-keys.mjs").ApiKey>} */

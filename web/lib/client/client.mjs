@@ -10,14 +10,15 @@ import { readCode } from "../format/codes.mjs";
 import { loadVoting } from "../scheme/voter.mjs";
 import { Account, memory } from "./account.mjs";
 import { keptVote, provenElection, sealBallot, standingOf } from "./casting.mjs";
+import { readAccepted } from "./changes.mjs";
 import { followEvents } from "./events.mjs";
 import { Log } from "./log.mjs";
 import { LoginStore } from "./login-store.mjs";
-import { NoAnswer, Refused, Untrusted } from "./nodes.mjs";
+import { NoAnswer, Refused, UnconfirmedRecovery, Untrusted } from "./nodes.mjs";
 import { bestStore, memoryStore, partOf } from "./store.mjs";
 import { holderOf } from "./voting-code.mjs";
 
-export { NoAnswer, Refused, Untrusted };
+export { NoAnswer, Refused, UnconfirmedRecovery, Untrusted };
 
 /**
  * @typedef {() => Promise<string>} AskCode Gives the code that was mailed just now.
@@ -34,6 +35,8 @@ export { NoAnswer, Refused, Untrusted };
  * @property {string | string[]} [casts] Other addresses of the nodes, for ballots alone.
  * @property {Uint8Array} [genesis] The log's first entry as its operator publishes it; without it, the one that the nodes
  *   showed first.
+ * @property {string[]} [acceptedRecoveries] The hashes that the operator published after recovering the cluster from one
+ *   node. Never take them from a node's answer or from an error.
  *
  * @typedef {object} Recorded
  * @property {number} index The ballot's entry in the log.
@@ -74,12 +77,13 @@ export class Ballot {
    *   when one does not answer.
    * @param {Options} [options]
    */
-  constructor(nodes, { casts = nodes, genesis, keepLogin = false } = {}) {
+  constructor(nodes, { casts = nodes, genesis, keepLogin = false, acceptedRecoveries = [] } = {}) {
     const urls = baseUrls(nodes);
     this.account = new Account(urls, keepLogin ? new LoginStore(false, true, `ballot login at ${urls[0]}`) : memory());
     this.#used = keepLogin ? inTab(`ballot elections at ${urls[0]}`) : /** @type {Kept<any>} */ (memory());
     this.casts = baseUrls(casts);
     this.genesis = genesis;
+    this.acceptedRecoveries = readAccepted(acceptedRecoveries);
   }
 
   /** Who is signed in. @returns {User | null} */
@@ -298,8 +302,9 @@ export class Ballot {
   }
 
   #openLog() {
+    const { acceptedRecoveries } = this;
     this.#log ??= this.#device
-      .then((store) => Log.open(this.account.nodes, this.genesis, store, this.account))
+      .then((store) => Log.open(this.account.nodes, this.genesis, store, this.account, { acceptedRecoveries }))
       .catch((error) => {
         this.#log = null;
         throw error;

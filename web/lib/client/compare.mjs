@@ -3,7 +3,7 @@
 import { fromUtf8 } from "../format/bytes.mjs";
 import { NoteError, readNote } from "../format/checkpoint.mjs";
 import { Log } from "./log.mjs";
-import { NoAnswer } from "./nodes.mjs";
+import { NoAnswer, UnconfirmedRecovery } from "./nodes.mjs";
 import { Reader, Untrusted } from "./reader.mjs";
 import { memoryStore } from "./store.mjs";
 
@@ -14,19 +14,23 @@ import { memoryStore } from "./store.mjs";
  * @property {"same" | "away" | "other"} state "other": no majority signed it, or it does not continue what the others show.
  * @property {number} size Entries that its newest checkpoint covers.
  * @property {string} detail
+ * @property {UnconfirmedRecovery} [recovery] Why it is "other", if it shows a recovery that was not accepted.
  */
 
 /**
  * Asks every node for its newest checkpoint, and verifies each: signed by a majority, and all of one log.
  * @param {{number: number, url: string}[]} nodes
+ * @param {{acceptedRecoveries?: string[]}} [options] As for `Log.open`.
  * @returns {Promise<{nodes: Shown[], members: string[], signers: string[], witnesses: string[], size: number}>} Who
  *   signed the newest checkpoint.
  */
-export async function compareNodes(nodes) {
+export async function compareNodes(nodes, options = {}) {
   const log = await Log.open(
     nodes.map(({ url }) => url),
     null,
     memoryStore(),
+    null,
+    options,
   );
   const shown = [];
   let newest = { size: -1, names: [], members: [] };
@@ -48,6 +52,8 @@ async function look(log, { url }) {
     return { state: "same", detail: "", size: Number(readNote(note).size), members, names: signersOf(note) };
   } catch (error) {
     if (error instanceof NoAnswer) return { ...nothing, state: "away", detail: error.message };
+    if (error instanceof UnconfirmedRecovery)
+      return { ...nothing, state: "other", detail: error.message, recovery: error };
     if (error instanceof NoteError || error instanceof Untrusted)
       return { ...nothing, state: "other", detail: error.message };
     throw error;

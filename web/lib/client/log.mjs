@@ -5,17 +5,19 @@ import { sha256 } from "../cryptography/sha256.mjs";
 import { hex, unbase64url } from "../format/bytes.mjs";
 import { readNote, verifyNote } from "../format/checkpoint.mjs";
 import { frame, parseFrame } from "../format/frame.mjs";
-import { RECOVERED, voters } from "../format/members.mjs";
+import { RECOVERED, typed, voters } from "../format/members.mjs";
 import { isConsistent, isIncluded, leafHash } from "../format/merkle.mjs";
 import { checkReceipt, checkRecordedFor, foundersOf, noteOf } from "../format/receipt.mjs";
-import { changesOf } from "./changes.mjs";
-import { NoAnswer } from "./nodes.mjs";
+import { changesOf, readAccepted } from "./changes.mjs";
+import { NoAnswer, UnconfirmedRecovery } from "./nodes.mjs";
 import { demand, Reader } from "./reader.mjs";
 
 const POLL_MS = 100;
 const PATIENCE_MS = 20_000;
 const RECORD = "log";
 const GENESIS = "genesis";
+
+const recoveriesIn = (entries) => entries.filter(({ kind }) => kind === RECOVERED).map(({ hash }) => hex(hash));
 
 /** One reader's view of the log: whoever was shown one log is shown the same one ever after, also in later sessions. */
 export class Log {
@@ -26,6 +28,8 @@ export class Log {
   #first;
   // A lone node may have been restored from a backup since the last visit.
   #mayBeLost;
+  // The hashes of the recoveries that were followed. Each excuses a lost checkpoint only once.
+  #recoveries;
   #confirmed = new Set();
   /** @type {Promise<unknown>} */
   #following = Promise.resolve();
@@ -35,14 +39,19 @@ export class Log {
   origin;
   /** @type {Uint8Array} */
   genesis;
+  /** @type {string[]} */
+  acceptedRecoveries;
 
   /**
    * `genesisFile` is F(genesis-file, header, public). Without one the log is the one that these nodes showed first: a
    * page that comes from them has nobody else to ask. `member`: see `Reader`.
    * @param {any} nodes @param {any} genesisFile @param {any} store @param {import("./account.mjs").Account | null} [member]
+   * @param {{acceptedRecoveries?: string[]}} [options] The hashes that the operator published. Never take them from a
+   *   node's answer, or that node could seize the log.
    */
-  static async open(nodes, genesisFile, store, member = null) {
+  static async open(nodes, genesisFile, store, member = null, { acceptedRecoveries = [] } = {}) {
     const log = new Log();
+    log.acceptedRecoveries = readAccepted(acceptedRecoveries);
     log.reader = new Reader(nodes, member);
     genesisFile ??= (await store.load(GENESIS)) ?? (await log.#meet(store));
     const [header] = parseFrame("genesis-file", genesisFile, 2);
@@ -53,6 +62,7 @@ export class Log {
     const first = { newest: { size: 1, root: leafHash(header) }, lists: [[1n, founders]] };
     const kept = (await store.load(RECORD)) ?? first;
     [log.#newest, log.#lists] = [kept.newest, kept.lists];
+    log.#recoveries = kept.recoveries ?? [];
     log.#first = first.newest;
     log.#mayBeLost = kept !== first && log.members.nodes.length === 1;
     return log;
@@ -71,6 +81,10 @@ export class Log {
 
   /** Entry `index`, proven to be in a tree that a majority signed. Throws Untrusted, and what the verifier throws. */
   async entry(index, { asMember = true } = {}) {
+    return this.#acrossRecovery(() => this.#provenEntry(index, asMember));
+  }
+
+  async #provenEntry(index, asMember) {
     const deadline = Date.now() + PATIENCE_MS;
     if (this.#mayBeLost) await this.#follow(await this.reader.checkpoint());
     while (this.#newest.size < index) {
@@ -90,7 +104,14 @@ export class Log {
   async confirmOpening(election, eid, shown) {
     const name = hex(election) + hex(eid);
     if (this.#confirmed.has(name)) return;
-    const { members, confirmations } = shown ?? (await this.reader.opening(eid));
+    const opening = shown ?? (await this.reader.opening(eid));
+    // The members that are remembered may have been lost in a recovery.
+    if (opening.members < this.#lists.at(-1)[0]) await this.#lookForRecovery();
+    await this.#acrossRecovery(() => this.#checkConfirmations(election, eid, opening));
+    this.#confirmed.add(name);
+  }
+
+  async #checkConfirmations(election, eid, { members, confirmations }) {
     if (members < this.#lists.at(-1)[0]) throw new NoAnswer("the node does not know the newest members yet");
     if (members > this.#newest.size) await this.checkpoint(members);
     const hasSigned = ({ id, rsa }) => {
@@ -99,7 +120,29 @@ export class Log {
     };
     const signed = await Promise.all(voters(this.members).map(hasSigned));
     demand(signed.filter(Boolean).length > signed.length / 2, "no majority of the nodes confirms this opening");
-    this.#confirmed.add(name);
+  }
+
+  /** Runs a check against what is remembered, and again if it fails and the log turns out to have been recovered. */
+  async #acrossRecovery(check) {
+    const known = this.#recoveries.length;
+    try {
+      return await check();
+    } catch (error) {
+      const isOtherRefusal = error.refusal && error.refusal !== "BadRange";
+      if (error instanceof NoAnswer || error instanceof UnconfirmedRecovery || isOtherRefusal) throw error;
+      await this.#lookForRecovery();
+      if (this.#recoveries.length === known) throw error;
+      return check();
+    }
+  }
+
+  /** Follows the newest checkpoint if it can. Throws only UnconfirmedRecovery. */
+  async #lookForRecovery() {
+    try {
+      await this.#follow(await this.reader.checkpoint());
+    } catch (error) {
+      if (error instanceof UnconfirmedRecovery) throw error;
+    }
   }
 
   /** The newest checkpoint, which covers entry `index`. Throws as `entry`. */
@@ -141,18 +184,42 @@ export class Log {
   /** The members who signed this note, once it is believed: either all of it is or nothing. */
   async #believe(note) {
     const size = Number(readNote(note).size);
-    const { lists, entries, checkpoints } = await changesOf(this.reader, this.#lists, size);
+    const changesAfter = (lists) => changesOf(this.reader, lists, size, this.acceptedRecoveries);
+    try {
+      const changes = await changesAfter(this.#lists);
+      // The log says in public that it lost what came after a backup. What was seen of that binds it no longer.
+      const overtaken = recoveriesIn(changes.entries.filter(({ index }) => index <= this.#newest.size));
+      const isLost = overtaken.some((hash) => !this.#recoveries.includes(hash));
+      return await this.#adopt(note, size, changes, isLost);
+    } catch (error) {
+      if (error instanceof NoAnswer || error instanceof UnconfirmedRecovery) throw error;
+      // A recovery may also have lost changes of members, or kept other entries than the majority had signed.
+      const changes = await changesAfter(this.#lists.slice(0, 1)).catch((reason) => {
+        throw reason instanceof UnconfirmedRecovery ? reason : error;
+      });
+      if (!changes.entries.some((entry) => this.#excusesLoss(entry))) throw error;
+      return this.#adopt(note, size, changes, true);
+    }
+  }
+
+  /** Tells whether this is an accepted recovery that is new here, and vouches for less than has been seen. */
+  #excusesLoss({ kind, hash, fields }) {
+    const isNew = this.acceptedRecoveries.includes(hex(hash)) && !this.#recoveries.includes(hex(hash));
+    return kind === RECOVERED && isNew && typed(fields, "committed", "int") < this.#newest.size;
+  }
+
+  /** Verifies a note with the changes that lead to it, remembers both, and returns the members who signed it. */
+  async #adopt(note, size, { lists, entries, checkpoints }, isLost) {
     const members = lists.findLast(([index]) => index <= size)[1];
     const signed = { size, root: (await verifyNote(note, this.origin, voters(members))).root };
-    // The log says in public that it lost what came after a backup. What was seen of that binds it no longer.
-    const isLost = entries.some(({ kind, index }) => kind === RECOVERED && index <= this.#newest.size);
     const seen = isLost ? this.#first : this.#newest;
     for (const before of [seen, ...checkpoints]) await this.#continues(before, signed);
     for (const entry of entries) await this.#included(entry, signed);
     if (isLost || size > this.#newest.size) this.#newest = signed;
     this.#mayBeLost = false;
     this.#lists = lists;
-    await this.#store.save(RECORD, { newest: this.#newest, lists });
+    this.#recoveries = [...new Set([...this.#recoveries, ...recoveriesIn(entries)])];
+    await this.#store.save(RECORD, { newest: this.#newest, lists, recoveries: this.#recoveries });
     return members;
   }
 

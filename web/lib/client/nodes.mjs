@@ -34,6 +34,16 @@ export class Untrusted extends Error {
   name = "Untrusted";
 }
 
+/** A node says that it went on alone after the majority was lost. Only the operator can confirm that. */
+export class UnconfirmedRecovery extends Untrusted {
+  /** @param {number} index @param {string} hash That of the entry, to compare with the one that the operator published. */
+  constructor(index, hash) {
+    super(`the cluster was recovered at entry ${index}: accept its hash, ${hash}, only if the operator published it`);
+    this.index = index;
+    this.hash = hash;
+  }
+}
+
 /**
  * Nothing goes along that the page did not write: no cookie, and not the page's own address.
  * @type {RequestInit}

@@ -136,7 +136,12 @@ export class BaseVoter {
       return check((await this.#corrected({ corrections }, eid, definition, false)) ?? definition);
     });
     demand(recorded.index === answer.index, "the receipt is for another place than the answer says");
-    await this.keep(id, { receipt: answer.receipt, recorded });
+    const { acceptedRecoveries } = this.log; // Only a later recovery can lose this ballot.
+    await this.keep(id, {
+      receipt: answer.receipt,
+      recorded,
+      ...(acceptedRecoveries?.length && { acceptedRecoveries }),
+    });
     return recorded;
   }
 

@@ -49,6 +49,11 @@ export class Tree {
     }
   }
 
+  /** Tells whether leaf number `index` has this hash. */
+  has(index, leaf) {
+    return index < this.size && equal(this.rows[0].get(index), leaf);
+  }
+
   /** The root of the first `size` leaves, null when there are fewer. */
   root(size = this.size) {
     if (size > this.size) return null;

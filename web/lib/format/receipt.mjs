@@ -70,6 +70,9 @@ function hasFields(payload, wanted) {
 /** The note in a receipt, none of its signatures verified. Throws ReceiptError, FrameError. @param {Uint8Array} data */
 export const noteOf = (data) => parse(data).note;
 
+/** Returns the hash that a receipt's entry has in the tree. Throws as `noteOf`. @param {Uint8Array} data */
+export const leafOf = (data) => leafHash(parse(data).header);
+
 /**
  * Throws ReceiptError unless the entry in a verified receipt names this election, in its time. Others are void. For a
  * receipt with a payload, `sent` has the other fields that the entry must have.

@@ -1,12 +1,12 @@
 // What a trustee does on this page: the key in a file of their own, enrolled, tested, released.
 
-import { Log } from "../../../../lib/client/log.mjs";
 import { bestStore } from "../../../../lib/client/store.mjs";
 import { readKeyFile, SHORTEST_PASSPHRASE, writeKeyFile } from "../../../../lib/cryptography/keyfile.mjs";
 import { newKey } from "../../../../lib/cryptography/keys.mjs";
-import { api } from "../../../../ui/api.mjs";
+import { api, UnconfirmedRecovery } from "../../../../ui/api.mjs";
 import { saveFile } from "../../../../ui/files.mjs";
 import { t } from "../../../../ui/i18n.mjs";
+import { openLog } from "../../../../ui/open-log.mjs";
 import { Work } from "../../../../ui/work.mjs";
 import { enrolKey, fingerprint, releaseKey, wholeBoard } from "../../trustee.mjs";
 
@@ -95,7 +95,7 @@ export class Office extends Work {
   check() {
     return this.#do(async () => {
       const key = await this.#open();
-      const log = await Log.open(api.nodes, null, await bestStore(STORE), api);
+      const log = await openLog(api.nodes, await bestStore(STORE), api);
       this.found = { key, board: await wholeBoard(log, this.election, key, api) };
     });
   }
@@ -131,7 +131,7 @@ export class Office extends Work {
   explain(error) {
     const { name, reason, message } = error;
     if (reason) return { field: reason === "passphrase" ? reason : "file", text: t(`trustee.file.${reason}`) };
-    return name === "Untrusted"
+    return name === "Untrusted" && !(error instanceof UnconfirmedRecovery)
       ? { field: "", text: t("trustee.untrusted", { detail: message }) }
       : super.explain(error);
   }

@@ -1,11 +1,11 @@
 // What a trustee does in a meeting: one file of keys, and for each vote a tap to give it a key and a tap to release that.
 
-import { Log } from "../../../../lib/client/log.mjs";
 import { bestStore } from "../../../../lib/client/store.mjs";
 import { api, shortForm } from "../../../../ui/api.mjs";
 import { annulment } from "../../../../ui/corrections.mjs";
 import { t } from "../../../../ui/i18n.mjs";
 import { follow } from "../../../../ui/live.mjs";
+import { openLog } from "../../../../ui/open-log.mjs";
 import { enrolKey, fingerprint, isAnnulledIn, releaseKey, wholeBoard } from "../../trustee.mjs";
 import { Office, STORE } from "./office.mjs";
 import { Ring } from "./ring.mjs";
@@ -87,7 +87,7 @@ export class Sitting extends Office {
 
   async #check(vote) {
     if (vote.status !== "published" || vote.count_waits_for || this.boards.has(vote.id) || !this.keyOf(vote)) return;
-    const log = await Log.open(api.nodes, null, this.#store, api);
+    const log = await openLog(api.nodes, this.#store, api);
     this.boards.set(vote.id, await wholeBoard(log, vote, this.keyOf(vote), api));
   }
 
@@ -147,8 +147,7 @@ export class Sitting extends Office {
   releaseFor(vote) {
     return this.try(async () => {
       const board = this.boards.get(vote.id);
-      if (await isAnnulledIn(await Log.open(api.nodes, null, this.#store, api), board))
-        this.said = t("trustee.annulled");
+      if (await isAnnulledIn(await openLog(api.nodes, this.#store, api), board)) this.said = t("trustee.annulled");
       else await releaseKey(api, board, this.keyOf(vote));
       await this.#look();
     });

@@ -1,11 +1,11 @@
 // @ts-check
 // Opens the log that a page audits before it counts.
 
-import { Log } from "../../../../lib/client/log.mjs";
 import { Untrusted } from "../../../../lib/client/reader.mjs";
 import { NoteError } from "../../../../lib/format/checkpoint.mjs";
 import { workerPool } from "../../../../lib/parallel/worker-pool.mjs";
-import { api, isSingleFile } from "../../../../ui/api.mjs";
+import { api, isSingleFile, UnconfirmedRecovery } from "../../../../ui/api.mjs";
+import { openLog } from "../../../../ui/open-log.mjs";
 import { AuditedLog } from "../../trustee/audited-log.mjs";
 
 const MAX_WORKERS = 8;
@@ -15,13 +15,15 @@ let pool;
 
 /** @param {string} election @param {import("../../../../lib/client/store.mjs").Store} store */
 export async function openAuditedLog(election, store) {
-  const log = await Log.open(api.nodes, null, store, api);
+  const log = await openLog(api.nodes, store, api);
   await log.follow(await log.reader.checkpoint());
   return new AuditedLog(api, log, election, { runner: await runner() });
 }
 
 /** Whether a check has failed, so that trying again would not help. @param {any} error */
-export const isFault = (error) => Boolean(error.fault) || error instanceof Untrusted || error instanceof NoteError;
+export const isFault = (error) =>
+  !(error instanceof UnconfirmedRecovery) &&
+  (Boolean(error.fault) || error instanceof Untrusted || error instanceof NoteError);
 
 /** A page in one file can start no workers, so it pauses between small pieces of work instead. */
 async function runner() {
