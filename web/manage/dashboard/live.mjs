@@ -7,6 +7,7 @@ import { button, notice } from "../../ui/components.mjs";
 import { menuButton } from "../../ui/controls.mjs";
 import { correctionList } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { oneAtATime } from "../../ui/live.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { lettersNote } from "../codes/notes.mjs";
@@ -44,6 +45,8 @@ export class Screen extends Component {
   #ordered = "";
   /** What the report of the mail and the quorums were read for. */
   #readFor = "";
+  /** The status that a node has last told, while the screen is shown. */
+  #heardStatus = "";
   end = () => {};
   mail = new Report(this.desk);
   quorums = new Quorums(this.desk);
@@ -77,19 +80,39 @@ export class Screen extends Component {
       await this.#refresh().catch(() => {});
       return isOver ? election : api.get(path);
     };
-    const stopWatching = desk.watch(look, (/** @type {Election} */ newer) => isOver || this.#takeCorrections(newer));
+    const stopWatching = desk.watch(look, (/** @type {Election} */ newer) => {
+      if (isOver) return;
+      this.#takeCorrections(newer);
+      this.#takeStatus(newer);
+    });
     this.end = stopWatching;
     if (isOver) return;
     const events = eventsOf(path);
     if (isRunning(election)) events.addEventListener("turnout", ({ data }) => this.#takeTurnout(JSON.parse(data)));
-    events.addEventListener("status", ({ data }) => {
-      if (JSON.parse(data).status !== desk.election.status) desk.try(() => desk.reload());
-    });
+    events.addEventListener("status", ({ data }) => this.#takeStatus(JSON.parse(data)));
     this.end = () => {
+      this.#heardStatus = "";
       stopWatching();
       events.close();
     };
   }
+
+  /** @param {{status: string}} news */
+  #takeStatus({ status }) {
+    this.#heardStatus = status;
+    this.#catchUp();
+  }
+
+  /**
+   * Reads the vote again if its status has changed. It avoids `desk.try`, which would drop a click that comes meanwhile.
+   * If a button is at work, or the reading fails, the next poll comes back here.
+   */
+  #catchUp = oneAtATime(async () => {
+    const { desk } = this;
+    if (!this.#heardStatus || this.#heardStatus === desk.election?.status || desk.busy) return;
+    await desk.reload().catch(() => {});
+    desk.page.update();
+  });
 
   /** @param {Election} newer */
   #takeCorrections(newer) {
