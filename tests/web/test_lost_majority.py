@@ -9,6 +9,7 @@ from playwright.async_api import BrowserContext, Page, expect
 
 from ballot.http.pages.single_file import single_file
 from ballot.http.pages.static import FOLDER
+from ballot.ledger.format.base64url import b64
 from tests.stories.people import look, says
 from tests.support.ledgers import operate, take_away
 from tests.support.town import FAILOVER, Town, running_town
@@ -20,7 +21,12 @@ pytestmark = [pytest.mark.cluster, pytest.mark.skipif(PROGRAM is None, reason=MI
 
 REFUSAL = "This page has no confirmation of that from the operator"
 NOTICE = "restored from a single server"
-WARNING = "your vote may be missing"
+LIBRARY_VOTE = """async ([id, email, accepted]) => {
+  const { Ballot } = await importAsPage("protocol/client.mjs");
+  const ballot = new Ballot(location.origin, { acceptedRecoveries: [accepted] });
+  await ballot.signIn(email, () => mailedCode(email));
+  return (await ballot.vote(id, [[0], [0]])).servers;
+}"""
 
 
 @pytest.fixture(scope="module")
@@ -101,18 +107,22 @@ async def test_a_browser_votes_again_once_the_operator_accepts_the_recovery(town
             await accept(town, accepted)
 
             await vote(await later.enter(phone, "phone20@example.org"), tmp_path / "later")
-            for polls in (later, earlier):
+            for polls, heading in ((later, "Your vote is recorded"), (earlier, "Please check your vote")):
                 page = await phone.new_page()
                 await page.goto(polls.booth)
-                await page.wait_for_selector("div.recorded")
+                await says(page, heading)
                 assert NOTICE in await page.inner_text("footer")
-                assert (WARNING in await page.inner_text("main")) == (polls is earlier)
             await look(page, "recovery-earlier-vote")
             await checks_receipts(page, later.url, tmp_path)
             await page.goto(f"{later.url}/log/")
             await page.wait_for_selector(".agreement .notice.good")
             await page.wait_for_selector("text=✓ Verified")
             await page.close()
+
+            page = await other_phone.new_page()
+            await page.expose_function("mailedCode", lambda email: town.postbox.code(email))
+            await page.goto(f"{later.url}/not-found/")
+            assert await page.evaluate(LIBRARY_VOTE, [b64(later.id), "phone21@example.org", accepted]) == 1
 
             file = tmp_path / "vote.html"
             file.write_bytes(single_file(FOLDER, "vote", [later.url], [bytes.fromhex(accepted)]))

@@ -53,15 +53,11 @@ function recorded(booth, { ask, done, next }) {
   const isCounted = booth.shown?.status === "tallied" && !booth.isForgotten;
   const saveReceipt = () => (booth.receiptShowsVote ? ask("receipt") : booth.try(() => booth.saveReceipt()));
   return html`
-    <div class="recorded">
-      <h1>${t("vote.recorded")}</h1>
-      <p>${t("vote.signed")}</p>
-    </div>
-    ${booth.mayBeLost ? notice({ kind: "warn", text: html`${t("vote.recovered")} <a href="/check/#${booth.id}" target="_blank">${t("verify")}</a>` }) : nothing}
+    ${booth.mayBeLost ? recoveryWarning(booth) : confirmation()}
     ${booth.wasSealed ? notice({ kind: "warn", text: t("vote.earlier") }) : nothing}
     ${whatComes(booth.shown ?? {})} ${countWait(booth.shown ?? {})} ${wrong(booth.problem)}
     ${receiptAdvice(booth)}
-    ${booth.wasThere && !booth.letter && booth.shown?.status === "open" && !booth.isForgotten ? html`<p>${t("vote.shared")}</p>` : nothing}
+    ${booth.wasThere && !booth.mayBeLost && !booth.letter && booth.shown?.status === "open" && !booth.isForgotten ? html`<p>${t("vote.shared")}</p>` : nothing}
     <div class="actions">
       ${
         isCounted
@@ -78,6 +74,19 @@ function recorded(booth, { ask, done, next }) {
     </div>
     <p role="status">${booth.isForgotten ? t("vote.forgotten") : ""}</p>
   `;
+}
+
+const confirmation = () => html`
+  <div class="recorded">
+    <h1>${t("vote.recorded")}</h1>
+    <p>${t("vote.signed")}</p>
+  </div>
+`;
+
+/** Leads to the check page. Asking a node about this one ballot could tell it whose ballot that is. @param {Booth} booth */
+function recoveryWarning({ id }) {
+  const text = html`${t("vote.recovered")} <a href="/check/#${id}" target="_blank">${t("verify")}</a>`;
+  return html`<h1>${t("vote.recovered.title")}</h1> ${notice({ kind: "warn", text })}`;
 }
 
 /** Advises saving the receipt if this device will not, or may not, keep it until the count. @param {Booth} booth */
