@@ -67,16 +67,16 @@ class Checks:
         self._leaders: dict[int, int] = {}
         self._votes: dict[tuple[int, int], int] = {}
         self._granted: dict[tuple[int, int], int] = {}
-        self._lost_disks: dict[int, Disk[Any]] = {}
+        self._lost_disks: dict[int, list[Disk[Any]]] = {}
 
     def losing_disk(self, node: Watched) -> None:
         """Keeps the disk that a node is about to lose, because answers that rest on it may still be on their way."""
-        self._lost_disks[node.id] = node.disk
+        self._lost_disks.setdefault(node.id, []).append(node.disk)
         # A vote that nobody was told of binds nobody.
         self._votes = {key: vote for key, vote in self._votes.items() if key[0] != node.id or key in self._granted}
 
     def _disks(self, node: int) -> list[Disk[Any]]:
-        return [disk for disk in (self._nodes[node].disk, self._lost_disks.get(node)) if disk is not None]
+        return [self._nodes[node].disk, *self._lost_disks.get(node, ())]
 
     # -- what a node hands out
 
