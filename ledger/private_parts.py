@@ -71,12 +71,12 @@ class PrivateParts:
 
     async def complete(self, entries: Sequence[Entry]) -> Sequence[Entry]:
         """These entries, with the private parts that any other node still has."""
-        found = await self._fetch(entries)
-        if not found:
+        copies = await self._fetch(entries)
+        if not copies:
             return entries
-        await self._table.keep_private([*found.values()])
-        log.info("other nodes gave private parts that the leader left out", extra={"count": len(found)})
-        return [found.get(entry.index, entry) for entry in entries]
+        await self._table.keep_private([*copies.values()])
+        log.info("other nodes gave private parts that the leader left out", extra={"count": len(copies)})
+        return [copies.get(entry.index, entry) for entry in entries]
 
     async def read_ballots(self, indexes: Sequence[int]) -> list[bytes]:
         """Reads the private parts of these casts, in this order, from another node where this one's are damaged.

@@ -145,7 +145,7 @@ class Members:
                     found.setdefault(node.id, address_of(node.address))
         # A new node knows only the first list at first. It must still talk to nodes that were added later.
         contacts = self._introduced | found | self._told
-        removed = {peer for peer in contacts if all(one.was_removed(peer) for one in lists)}
+        removed = {peer for peer in contacts if all(membership.was_removed(peer) for membership in lists)}
         return {peer: at for peer, at in contacts.items() if peer != self._node and peer not in removed}
 
 

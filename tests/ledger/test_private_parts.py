@@ -103,11 +103,11 @@ async def test_a_node_gets_from_others_what_the_leader_left_out() -> None:
 
 async def test_a_lost_ballot_is_read_from_another_node_and_never_replaced_by_nothing():
     indexes = [WHOLE[2].index, WHOLE[1].index]
-    own = Table(WHOLE[2:])
+    table = Table(WHOLE[2:])
     other = node(Peers(), Table(WHOLE))
-    assert await node(Peers(private3=other.answer), own).read_ballots(indexes) == [b"two", b"one"]
+    assert await node(Peers(private3=other.answer), table).read_ballots(indexes) == [b"two", b"one"]
     with pytest.raises(BallotLost, match=f"entry {WHOLE[1].index} "):
-        await node(Peers(), own).read_ballots(indexes)
+        await node(Peers(), table).read_ballots(indexes)
 
 
 @pytest.mark.parametrize("lie", [7, [7], [[3, b"another", b"s" * 32]], [[3, None, b""]], [[99, b"", b""]]])

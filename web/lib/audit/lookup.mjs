@@ -35,8 +35,8 @@ export async function findBallot(state, { eid, body, receipt }) {
   if (election.scheme.ballots(election).some((one) => equal(one, body))) {
     return { ...about, found: election.status === "tallied" ? "counted" : "published" };
   }
-  const found = await fateOf(state, receipt, body);
-  return { ...about, found: found === "recorded" && election.publishedAt ? "missing" : found };
+  const fate = await fateOf(state, receipt, body);
+  return { ...about, found: fate === "recorded" && election.publishedAt ? "missing" : fate };
 }
 
 /**

@@ -124,14 +124,14 @@ export class Log {
 
   /** Runs a check against what is remembered, and again if it fails and the log turns out to have been recovered. */
   async #acrossRecovery(check) {
-    const known = this.#recoveries.length;
+    const countBefore = this.#recoveries.length;
     try {
       return await check();
     } catch (error) {
       const isOtherRefusal = error.refusal && error.refusal !== "BadRange";
       if (error instanceof NoAnswer || error instanceof UnconfirmedRecovery || isOtherRefusal) throw error;
       await this.#lookForRecovery();
-      if (this.#recoveries.length === known) throw error;
+      if (this.#recoveries.length === countBefore) throw error;
       return check();
     }
   }
