@@ -134,7 +134,8 @@ def _schemas(operations: Sequence[Operation]) -> tuple[Document, dict[type, Docu
     for owner in rules.keys() & shapes.keys():
         # The map stays beside the known rules, so that generated clients can still look up any name.
         fields = shapes[owner]["properties"]
-        fields["rules"] = {"allOf": [fields["rules"], names[rules[owner]]]}
+        description = fields["rules"].pop("description")
+        fields["rules"] = {"description": description, "allOf": [fields["rules"], names[rules[owner]]]}
     return dict(shapes), names
 
 

@@ -13,6 +13,7 @@ from ..counting.seat_rules import SeatLimit, is_about_things, limits_of, read_ru
 from ..counting.traits import traits_of
 from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
 from ..definitions.question import DefinitionError, Question, Rules
+from ..descriptions import doc
 
 MAX_DETAILS, MAX_DETAIL = 8, 90
 MAX_SUPPORTERS = 1000
@@ -31,20 +32,18 @@ IfUnopposed = Literal["elected", "yes_no", "ballot"]
 
 
 class Detail(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """Something that nominees are asked, such as their employer. The answer may stay empty.
-
-    `at_most`: how many with the same answer may sit on the body; 0 for no limit. `sitting`: the answers of those who
-    stay on it. `at_least`: the answer is "yes" or empty, and this many seats are reserved for those who say yes.
-    `unfilled`: with "release", others get a reserved seat that nobody can fill. `id`: by default the label. Send the
-    earlier label as `id` when you reword it.
-    """
+    """Something that nominees are asked, such as their employer. The answer may stay empty."""
 
     label: str
-    at_most: Seats = 0
-    sitting: Annotated[list[str], Meta(max_length=MAX_OPTIONS)] = []
-    at_least: Seats = 0
-    unfilled: Literal["release"] | UnsetType = UNSET
-    id: Key | UnsetType = UNSET
+    at_most: Annotated[Seats, doc("How many with the same answer may sit on the body; 0 for no limit.")] = 0
+    sitting: Annotated[list[str], Meta(max_length=MAX_OPTIONS), doc("The answers of those who stay on the body.")] = []
+    at_least: Annotated[
+        Seats, doc("So many seats are reserved for those who say yes. The answer is then `yes` or empty.")
+    ] = 0
+    unfilled: Annotated[
+        Literal["release"] | UnsetType, doc("With `release`, others get a reserved seat that nobody can fill.")
+    ] = UNSET
+    id: Annotated[Key | UnsetType, doc("By default the label. Send the earlier label here when you reword it.")] = UNSET
 
     @property
     def key(self) -> str:
@@ -55,95 +54,109 @@ Details = Annotated[list[Detail], Meta(max_length=MAX_DETAILS)]
 
 
 class YesNo(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """What is special about the Yes/No question on an unopposed nominee. In `text`, `{name}` is the nominee."""
+    """What is special about the Yes/No question on an unopposed nominee."""
 
-    text: str | UnsetType = UNSET
-    options: list[str] | UnsetType = UNSET
-    rules: Rules | UnsetType = UNSET
-    full_text: str | UnsetType = UNSET
-    groups: list[str] | UnsetType = UNSET
+    text: Annotated[str | UnsetType, doc("The question, in which `{name}` is the nominee.")] = UNSET
+    options: Annotated[list[str] | UnsetType, doc("The words for the answers, beginning with yes and no.")] = UNSET
+    rules: Annotated[Rules | UnsetType, doc("The rules of a motion, such as its majority.")] = UNSET
+    full_text: Annotated[str | UnsetType, doc("The wording that is voted on, a paragraph a line.")] = UNSET
+    groups: Annotated[list[str] | UnsetType, doc("Only voters of these groups may answer.")] = UNSET
 
 
 class DraftCandidate(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """A candidate, or an answer such as "Yes". The `id` is unique within the contest, and is given if it is left out.
-
-    Candidates with the same `person` are one person; if it is left out, those with the same name are. `declared`: not
-    on the ballot, but counted by name if written in. `nominated`: `id` is that of a nomination, which has the name, the
-    statement and the photo. Accepted nominees stand whether or not they are listed. `earlier_name`: in a further
-    round, the name in the round before. `details`: the answers to the contest's details, by their ids.
-    """
+    """A candidate, or an answer such as "Yes"."""
 
     name: str = ""
-    id: Key = ""
-    person: Key = ""
-    statement: str = ""
-    link: str = ""
-    photo: str = ""
-    declared: bool = False
-    nominated: bool = False
-    earlier_name: str = ""
+    id: Annotated[Key, doc("Unique within the contest. The server gives one if it is left out.")] = ""
+    person: Annotated[
+        Key, doc("Candidates with the same value are one person. If it is left out, those with the same name are.")
+    ] = ""
+    statement: Annotated[str, doc("What the ballot says about the candidate.")] = ""
+    link: Annotated[str, doc("The address of a web page with more.")] = ""
+    photo: Annotated[str, doc("A data URL.")] = ""
+    declared: Annotated[bool, doc("Not on the ballot, but counted by name if written in.")] = False
+    nominated: Annotated[
+        bool,
+        doc(
+            "The `id` is that of a nomination, which has the name, the statement and the photo. Accepted nominees "
+            "stand whether or not they are listed."
+        ),
+    ] = False
+    earlier_name: Annotated[str, doc("In a further round, the name in the round before.")] = ""
     yes_no: YesNo = YesNo()
-    details: Annotated[dict[Key, Key], Meta(max_length=MAX_DETAILS)] = {}
+    details: Annotated[
+        dict[Key, Key], Meta(max_length=MAX_DETAILS), doc("The answers to the contest's details, by their ids.")
+    ] = {}
 
 
 class NomineeEdit(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """What the ballot shows in place of this `version` of a nomination. It lapses when the nomination is changed."""
+    """What the ballot shows in place of a nomination."""
 
-    version: int
+    version: Annotated[int, doc("The nomination's version. The edit lapses when the nomination is changed.")]
     name: str | UnsetType = UNSET
-    statement: str | UnsetType = UNSET
-    photo: str | UnsetType = UNSET
+    statement: Annotated[str | UnsetType, doc("What the ballot says about the nominee.")] = UNSET
+    photo: Annotated[str | UnsetType, doc("A data URL.")] = UNSET
 
 
 class NominationTerms(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """`title`: the name of the position, if that is not the contest's text. `yes_no` holds for all of its nominees.
+    """How a contest takes nominations."""
 
-    `edits`: by the id of the nomination.
-    """
-
-    title: str = ""
+    title: Annotated[str, doc("The name of the position, if that is not the contest's text.")] = ""
     details: Details = []
-    yes_no: YesNo = YesNo()
-    edits: dict[Key, NomineeEdit] = {}
+    yes_no: Annotated[YesNo, doc("It holds for all of the contest's nominees.")] = YesNo()
+    edits: Annotated[dict[Key, NomineeEdit], doc("By the id of the nomination.")] = {}
 
 
 class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """One thing to decide. It has the fields of a question, but its `rules` refer to candidates by id.
-
-    `method`: by default `irv` for one seat and `stv` for more. `max_choices`: 0 for as many as the method allows;
-    `cumulative` and `open_list` require it, as the number of each voter's votes.
-    `nominations`: it takes nominations. `unopposed`: its candidates take the seats without a vote, and other seats stay
-    vacant. `continues`: the number of a question of the earlier round. `nominee`: a motion elects this person.
-    `details`: for a contest without nominations, what limits need to know about its candidates.
-
-    `if_unopposed`: if there are seats for all its candidates, each faces a `yes_no` vote, is `elected` without one, or
-    stands on the ordinary `ballot`. Other seats stay vacant. If it is left out, the ballot is ordinary, and needs a
-    candidate for each seat. With `nominations`, the call's rule applies instead. `yes_no`: with `if_unopposed`, what
-    is special about all of its Yes/No votes.
-
-    A cap that lists nobody stays off the ballot. `unstated_limits`: in a further round, the names of the caps that no
-    earlier ballot had. These, and those that follow from `details`, join the ballot once they could be exceeded.
-    """
+    """One thing to decide. It has the fields of a question, but refers to candidates by id."""
 
     text: str
-    method: str = ""
+    method: Annotated[str, doc("As in a question. By default `irv` for one seat and `stv` for more.")] = ""
     candidates: Annotated[list[DraftCandidate], Meta(max_length=MAX_OPTIONS)] = []
-    id: Key = ""
-    max_choices: int = 0
-    rules: Rules = {}
-    grades: list[str] = []
-    write_ins: int = 0
-    full_text: str = ""
-    shuffle: bool = False
-    groups: list[str] = []
-    nominations: NominationTerms | None = None
-    unopposed: bool = False
-    continues: Annotated[int, Meta(ge=0, lt=MAX_QUESTIONS)] | None = None
-    nominee: str = ""
-    details: Details = []
-    if_unopposed: IfUnopposed | None = None
-    yes_no: YesNo | None = None
-    unstated_limits: list[str] | None = None
+    id: Annotated[Key, doc("Unique within the draft. The server gives one if it is left out.")] = ""
+    max_choices: Annotated[
+        int,
+        doc(
+            "0 for as many as the method allows. `cumulative` and `open_list` require it, as the number of each "
+            "voter's votes."
+        ),
+    ] = 0
+    rules: Annotated[
+        Rules, doc("As in a question, with ids for names. A cap that lists nobody stays off the ballot.")
+    ] = {}
+    grades: Annotated[list[str], doc("The scale of a method with grades, the best first.")] = []
+    write_ins: Annotated[int, doc("How many names a voter may write.")] = 0
+    full_text: Annotated[str, doc("The wording that is voted on, a paragraph a line.")] = ""
+    shuffle: Annotated[bool, doc("Each voter sees the candidates in another order.")] = False
+    groups: Annotated[list[str], doc("Only voters of these groups may answer. None means all.")] = []
+    nominations: Annotated[NominationTerms | None, doc("Null if it takes no nominations.")] = None
+    unopposed: Annotated[bool, doc("Its candidates take the seats without a vote, and other seats stay vacant.")] = (
+        False
+    )
+    continues: Annotated[
+        Annotated[int, Meta(ge=0, lt=MAX_QUESTIONS)] | None,
+        doc("The number of a question of the earlier round, from 0."),
+    ] = None
+    nominee: Annotated[str, doc("A motion elects this person.")] = ""
+    details: Annotated[
+        Details, doc("For a contest without nominations, what limits need to know about its candidates.")
+    ] = []
+    if_unopposed: Annotated[
+        IfUnopposed | None,
+        doc(
+            "If there are seats for all its candidates, each faces a `yes_no` vote, is `elected` without one, or "
+            "stands on the ordinary `ballot`. Other seats stay vacant. If it is left out, the ballot is ordinary, and "
+            "needs a candidate for each seat. With `nominations`, the call's rule applies instead."
+        ),
+    ] = None
+    yes_no: Annotated[YesNo | None, doc("With `if_unopposed`, what is special about all of its Yes/No votes.")] = None
+    unstated_limits: Annotated[
+        list[str] | None,
+        doc(
+            "In a further round, the names of the caps that no earlier ballot had. These, and those that follow from "
+            "`details`, join the ballot once they could be exceeded."
+        ),
+    ] = None
 
     @property
     def limits(self) -> list[SeatLimit]:
@@ -190,14 +203,11 @@ SHARED_FIELDS = ("text", "method", "grades", "write_ins", "full_text", "shuffle"
 
 
 class QuestionIds(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """The contest of a question, and the candidate of each option and declared name; "" for a new one.
+    """The ids behind a question. That of a new contest or candidate is empty."""
 
-    `nominee`: the candidate on whom a Yes/No question votes.
-    """
-
-    contest: Key = ""
-    candidates: list[Key] = []
-    nominee: Key = ""
+    contest: Annotated[Key, doc("The contest that the question comes from.")] = ""
+    candidates: Annotated[list[Key], doc("The candidate of each option and declared name.")] = []
+    nominee: Annotated[Key, doc("The candidate on whom a Yes/No question votes.")] = ""
 
 
 class Nominee(NamedTuple):

@@ -2,11 +2,12 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Any, Unpack
+from typing import Annotated, Any, Unpack
 
 import msgspec
 
 from ...ledger.causes import Grounds
+from ..descriptions import doc
 
 OTHER = "other names"
 
@@ -53,11 +54,11 @@ class InvalidChoice(ValueError):
 
 
 class About(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """A text about an option, and a link to more. Either may be empty. `photo` is a data URL."""
+    """A text about an option, and a link to more. Either may be empty."""
 
     text: str = ""
-    link: str = ""
-    photo: str | msgspec.UnsetType = msgspec.UNSET
+    link: Annotated[str, doc("The address of a web page.")] = ""
+    photo: Annotated[str | msgspec.UnsetType, doc("A data URL.")] = msgspec.UNSET
 
 
 def _no_rules() -> Rules:
@@ -67,31 +68,40 @@ def _no_rules() -> Rules:
 # Newer fields are left out of the document while they are empty, so that old definitions keep their hash. `rules` was
 # always written, so msgspec must not recognise its default.
 class Question(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """One question. `method` is a name in `counting.METHODS`.
-
-    `max_choices`: the number of ranks or marks on a ballot, 1 for plurality, each voter's votes where they can be
-    heaped, and the number of options if each gets a number. `rules`: see docs/reference/counting.md.
-    `grades`: the scale of a method with grades, the best first.
-    `write_ins`: how many names a voter may write. `declared`: names that are not on the ballot, but count by name if
-    they are written. `about`: empty, or a text for each option. `full_text`: the wording that is voted on, a paragraph
-    a line. `shuffle`: each voter sees the options in another order. `groups`: only voters of these may answer; none
-    means all.
-
-    An option's number is its position in `options`, from 0. In a result, the numbers go on through `candidates`.
-    """
+    """One question of a ballot."""
 
     text: str
-    method: str
-    options: list[str]
-    max_choices: int
-    rules: Rules = msgspec.field(default_factory=_no_rules)
-    grades: list[str] = msgspec.field(default_factory=list)
-    write_ins: int = 0
-    declared: list[str] = msgspec.field(default_factory=list)
-    about: list[About] = msgspec.field(default_factory=list)
-    full_text: str = ""
-    shuffle: bool = False
-    groups: list[str] = msgspec.field(default_factory=list)
+    method: Annotated[str, doc("How it is answered and counted.")]
+    options: Annotated[
+        list[str],
+        doc(
+            "An option's number is its position here, from 0. In a result, the numbers go on through the declared "
+            "names, all other written names together, and the lists."
+        ),
+    ]
+    max_choices: Annotated[
+        int,
+        doc(
+            "The number of ranks or marks on a ballot, 1 for plurality, each voter's votes where they can be heaped, "
+            "and the number of options if each gets a number."
+        ),
+    ]
+    rules: Annotated[Rules, doc("Seats, majorities, ties and more: see docs/reference/counting.md.")] = msgspec.field(
+        default_factory=_no_rules
+    )
+    grades: Annotated[list[str], doc("The scale of a method with grades, the best first.")] = msgspec.field(
+        default_factory=list
+    )
+    write_ins: Annotated[int, doc("How many names a voter may write.")] = 0
+    declared: Annotated[list[str], doc("Names that are not on the ballot, but count by name if they are written.")] = (
+        msgspec.field(default_factory=list)
+    )
+    about: Annotated[list[About], doc("Empty, or one for each option.")] = msgspec.field(default_factory=list)
+    full_text: Annotated[str, doc("The wording that is voted on, a paragraph a line.")] = ""
+    shuffle: Annotated[bool, doc("Each voter sees the options in another order.")] = False
+    groups: Annotated[list[str], doc("Only voters of these groups may answer. None means all.")] = msgspec.field(
+        default_factory=list
+    )
 
     def is_for(self, group: str) -> bool:
         """Whether a voter of this group may answer."""
