@@ -71,5 +71,5 @@ function giving(office) {
 
 const commandsFor = ({ id }) => [
   "ballot trustee keygen trustee.key",
-  `ballot trustee enrol trustee.key --url ${new URL(document.baseURI).origin} --election ${id} --email …`,
+  `ballot trustee enrol trustee.key --node ${new URL(document.baseURI).origin} --election ${id} --email …`,
 ];

@@ -44,7 +44,7 @@ export function stepsView(session) {
 
 /** @param {Session} session */
 const command = ({ id }) =>
-  `ballot trustee join trustee.json --url ${new URL(document.baseURI).origin} --election ${id} --email …`;
+  `ballot trustee join trustee.json --node ${new URL(document.baseURI).origin} --election ${id} --email …`;
 
 /** @param {Session} session */
 function currentStep({ isOver, own, keyFile, progress, election, meeting, counts }) {
