@@ -22,6 +22,7 @@ from ...voting.contests.model import NO_NOMINATIONS, Nominations
 from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_QUESTIONS
 from ...voting.drafts.draft import BALLOT_FIELDS, ElectionDraft
 from ...voting.drafts.editing import amended, amended_meeting, amended_vote, draft_of
+from ...voting.drafts.nominee_lines import with_nominee_lines
 from ...voting.drafts.questions.moved_motions import with_motion_ids, with_recorded_ids
 from ...voting.drafts.requests import DraftBody, DraftChange, PlannedCall, changes_contests
 from ...voting.election.mail import CANCELLATION
@@ -164,6 +165,8 @@ def _require_in_scope(row: ElectionRow, before: ElectionDraft, after: ElectionDr
 
     The leader takes the amendment only for the version of the draft that is compared here.
     """
+    before = with_nominee_lines(before)
+    after = with_nominee_lines(after)
     changes_ballot = any(getattr(before, name) != getattr(after, name) for name in BALLOT_FIELDS)
     old, new = ([contest for contest in draft.contests or () if contest.nominations] for draft in (before, after))
     changes_positions = old != new or bool(before.one_office) != bool(after.one_office)

@@ -16,9 +16,11 @@ from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...projections.elections import corrections, nominations, queries, trustees
 from ...projections.mail import mail_views
 from ...projections.results import decisions
+from ...projections.results.nominee_lines import with_nominees_shown
 from ...projections.roll import franchises, rolls
 from ...voting import commands as c
 from ...voting.contests.model import DraftContest
+from ...voting.definitions.definition import check_questions
 from ...voting.drafts.clear_winners import check_clear_winners
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.drafts.questions.as_contests import contests_of
@@ -37,6 +39,7 @@ from ..services import Services, derive_id
 from ..signin.permissions import known_election, own_election
 from .amending import encoded
 from .attachments import removal_of_all
+from .ballots import lines_await_upgrade
 from .copying import IdSource, draft_copy, require_organiser_role
 from .mailing import allow_news, notify_voters
 from .opening import open_election
@@ -199,6 +202,10 @@ async def _require_worth_sending(services: Services, election: bytes, draft: Ele
     """The original must not be cancelled for a ballot that cannot open."""
     if not (draft.questions or draft.unopposed):
         raise Refused("BadDefinition", "all candidates have withdrawn: add one, or cancel the election")
+    ballot = await services.ask(with_nominees_shown, draft)
+    if ballot != draft and not await lines_await_upgrade(services, ballot):
+        check_questions(ballot.questions)
+        draft = ballot
     check_workable(draft.questions)
     check_clear_winners(draft)
     check_voters(draft.questions, await services.ask(franchises.listed, election))

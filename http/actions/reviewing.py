@@ -7,9 +7,11 @@ from msgspec import UNSET, UnsetType
 
 from ...ledger.format.base64url import b64
 from ...projections.results.ballot_sources import read_sources
+from ...projections.results.nominee_lines import with_nominees_shown
 from ...voting.contests.model import NO_NOMINATIONS, Contests
 from ...voting.definitions.language import Language
 from ...voting.drafts.editing import amended, draft_of
+from ...voting.drafts.nominee_lines import unnamed_nominees, with_nominee_lines
 from ...voting.drafts.requests import DraftBody, DraftChange
 from ...voting.drafts.review import Review, review_of
 from ...voting.redrafting.copies import new_draft
@@ -43,6 +45,7 @@ async def review_unsaved(req: Request, body: UnsavedBallot) -> Review:
     fields = DraftBody("Review", contests=body.contests, one_office=body.one_office, language=body.language)
     draft = await asyncio.to_thread(draft_of, fields)
     await encoded(draft, unfinished=True)
+    draft = with_nominee_lines(draft, unnamed_nominees(draft))
     return await asyncio.to_thread(review_of, "", draft, NO_NOMINATIONS, {})
 
 
@@ -58,5 +61,6 @@ async def review_draft(services: Services, user: bytes, election: bytes, body: R
         nominations = sources.nominations(election)
         draft = await asyncio.to_thread(amended, sources.derived(election), change, nominations)
     await encoded(draft, unfinished=True)
+    draft = await services.ask(with_nominees_shown, draft)
     other_votes = {b64(vote): sources.ballot(vote).candidacies for vote in sources.other_offices(election)}
     return await asyncio.to_thread(review_of, b64(election), draft, nominations, other_votes)

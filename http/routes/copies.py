@@ -10,7 +10,7 @@ from ..actions.rounds import SecondRoundBody, draft_second_round
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.order_parameter import OrderParameter, order_in
 from ..services import Routes
-from ..views.drafts import draft_view
+from ..views.drafts import draft_view, known_contests
 from ..views.elections import ElectionView
 
 
@@ -31,7 +31,8 @@ class Copies(Routes):
         invited again, because a key serves one election.
         """
         copy = await copy_election(self._services, req, user, election, body)
-        return await draft_view(self._services, copy, user, body)
+        known_ids = await known_contests(self._services, election, user, body)
+        return await draft_view(self._services, copy, user, body, known_ids)
 
     @route(f"GET {ELECTION}/file", "organiser", "BadDefinition")
     async def election_file(self, user: bytes, election: bytes) -> DraftBody:
@@ -60,7 +61,8 @@ class Copies(Routes):
         agenda. The same request returns the same draft. Of several drafts for one question, only one can open.
         """
         second = await draft_second_round(self._services, req, user, election, body)
-        return await draft_view(self._services, second, user, body)
+        known_ids = await known_contests(self._services, election, user, body)
+        return await draft_view(self._services, second, user, body, known_ids)
 
     @route(f"GET {ELECTION}/reissue", "organiser", "CannotReissue InAMeeting TooLate BadDefinition")
     async def correction_draft(self, user: bytes, election: bytes) -> CorrectionDraft:
@@ -98,4 +100,5 @@ class Copies(Routes):
         it, and voters are told of the cancellation. `order` is that for a cancellation.
         """
         replacement = await reissue_election(self._services, req, resp, user, election, body, order_in(order))
-        return await draft_view(self._services, replacement, user, body)
+        known_ids = await known_contests(self._services, election, user, body)
+        return await draft_view(self._services, replacement, user, body, known_ids)

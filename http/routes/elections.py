@@ -14,7 +14,7 @@ from ..plumbing.describe import ELECTION, route
 from ..plumbing.parse import Cursor, doc
 from ..services import Routes
 from ..views.contests import ContestList, contest_list
-from ..views.drafts import draft_view
+from ..views.drafts import draft_view, known_contests
 from ..views.elections import (
     ElectionList,
     ElectionRole,
@@ -125,8 +125,9 @@ class Elections(Routes):
 
         Without `version`, the given fields replace those of the newest draft.
         """
+        known_ids = await known_contests(self._services, election, user, body)
         await amend_draft(self._services, req, user, election, body)
-        return await draft_view(self._services, election, user, body)
+        return await draft_view(self._services, election, user, body, known_ids)
 
     @route(f"DELETE {ELECTION}", "organiser", "NotADraft")
     async def delete_draft(self, req: Request, user: bytes, election: bytes) -> None:

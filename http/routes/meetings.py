@@ -30,6 +30,7 @@ from ..actions.phones import note_phone
 from ..plumbing.describe import MEETING, route
 from ..plumbing.parse import B64, Input, Nothing, doc
 from ..services import Routes, derive_id
+from ..views.drafts import with_warnings
 from ..views.elections import ElectionView
 from ..views.meetings import (
     MeetingCopyView,
@@ -210,7 +211,8 @@ class Meetings(Routes):
         vote = await add_to_agenda(self._services, req, user, election, body.draft, amendment)
         if body.draft.takes_nominations:
             await announce_new_positions(self._services, user, election)
-        return await self._ask(vote_view, self._services, vote, user)
+        view = await self._ask(vote_view, self._services, vote, user)
+        return await with_warnings(self._services, view, user, body)
 
     @route(
         f"PUT {MEETING}/agenda", "organiser", "BadAgenda AgendaFull MeetingEnded DraftChanged", example={"votes": []}

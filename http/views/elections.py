@@ -217,7 +217,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     proxies_given: Annotated[int | None, doc("Those in force. Null if the election allows none.")] = None
     proxies_used: Annotated[int | None, doc("Those with which a holder has begun to vote.")] = None
     warnings: Annotated[
-        list[str], doc("In the answer to a request with `contests`: what may not have been meant, in English.")
+        list[str], doc("When a draft was just made or changed: what may not have been meant, in English.")
     ] = []
 
 
@@ -346,7 +346,7 @@ def readable(
 
 def _has_derived_ballot(draft: ElectionView) -> bool:
     gains_rule = any(with_exact_half(question) != question for question in draft.questions)
-    return draft.question_ids is not None or bool(draft.unopposed) or gains_rule
+    return draft.question_ids is not None or bool(draft.unopposed or draft.nominees) or gains_rule
 
 
 async def views_of(

@@ -41,6 +41,7 @@ from ..elections.queries import ElectionRow
 from ..elections.rounds import family_of
 from ..meetings import meetings
 from .decisions import rulings_of
+from .nominee_lines import with_nominees_shown
 
 
 async def read_sources(
@@ -194,6 +195,18 @@ async def with_ballot(
 
     `known` keeps what was read, for the other votes of a meeting.
     """
+    draft = await with_ballot_as_worded(connection, private, row, draft, known)
+    return await with_nominees_shown(connection, draft) if row.status is DRAFT else draft
+
+
+async def with_ballot_as_worded(
+    connection: Connection,
+    private: PrivateReader,
+    row: ElectionRow,
+    draft: ElectionDraft,
+    known: dict[bytes, BallotSources] | None = None,
+) -> ElectionDraft:
+    """Does the same as `with_ballot`, but adds no nominee's line."""
     if row.eid is None and row.status is CANCELLED:
         is_settled = draft.needs_no_vote and draft.derived_from
         return draft if is_settled else replace(draft, unopposed=UNSET, vacancies=UNSET)

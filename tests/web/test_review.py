@@ -1,9 +1,13 @@
 """The short form and the review say what will decide each question."""
 
+import json
+
 import pytest
 from playwright.async_api import expect
 
 from tests.stories.people import press
+from tests.support.drafting import contest
+from tests.support.pages.editor import look
 from tests.web.controls import choose_from_menu
 from tests.web.shots import flaws
 
@@ -74,3 +78,19 @@ async def test_a_lone_candidates_question_reads_as_one_sentence_and_her_name_is_
         question = await page.inner_text(".reviewed-question")
         assert "Who should be the treasurer: Ada is unopposed." in question
         assert "That includes the candidates" in await page.inner_text("main")
+
+
+async def test_the_doubts_about_a_file_are_shown_and_the_ballot_names_its_nominee(console):
+    chair = contest("Do you confirm our chair?", "Yes", "No", id="chair", method="motion", nominee="Mei Wu")
+    text = json.dumps({"title": "Chair", "contests": [chair]}).encode()
+    async with console.at() as sue:
+        page = sue.page
+        async with page.expect_file_chooser() as chooser:
+            await choose_from_menu(page, "menu", "Open an election file")
+        await (await chooser.value).set_files({"name": "chair.json", "mimeType": "application/json", "buffer": text})
+        await expect(page.locator(".draft-summary .notice.warn")).to_contain_text("elects 'Mei Wu'")
+        await look(page, "file-warnings")
+        await press(page, "Review")
+        await expect(page.locator(".reviewed-question")).to_contain_text("Yes: Mei Wu")
+        await expect(page.get_by_text("A Yes elects Mei Wu")).to_be_visible()
+        await look(page, "review-nominee")

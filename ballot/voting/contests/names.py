@@ -93,14 +93,14 @@ def is_part_of_name(name: str, other: str) -> bool:
     return bool(fewer) and fewer <= more
 
 
-def has_part_of_name(text: str, name: str) -> bool:
+def has_part_of_name(text: str, name: str, *, min_letters: int = 3) -> bool:
     """Whether the text has this name, or one of its words, perhaps inflected. A particle such as "van" is not enough.
 
     >>> has_part_of_name("Dr Moor's election", "Ilka Moor"), has_part_of_name("Otto van Reed", "Ilka van Moor")
     (True, False)
     """
     without_particles = " ".join(part for part in name.split() if not part.islower()) or name
-    parts = [part for part in _words(without_particles) if len(part) > 2]
+    parts = [part for part in _words(without_particles) if len(part) >= min_letters]
     return is_named_in(text, name) or any(_is_form_of(word, part) for word in _words(text) for part in parts)
 
 

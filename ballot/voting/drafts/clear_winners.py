@@ -1,10 +1,11 @@
-"""Checks that a ballot elects the people whom it seems to. The console shows the same mistakes at their fields."""
+"""Checks that a ballot elects the people whom it seems to."""
 
 from itertools import combinations
 
-from ..contests.names import has_part_of_name, same_key
-from ..definitions.question import DefinitionError, Question
+from ..contests.names import same_key
+from ..definitions.question import DefinitionError
 from .draft import ElectionDraft
+from .nominee_lines import unnamed_nominees
 
 
 def check_clear_winners(draft: ElectionDraft) -> None:
@@ -14,19 +15,12 @@ def check_clear_winners(draft: ElectionDraft) -> None:
         check_unopposed_once(draft)
 
 
-def shows_nominee(question: Question, nominee: str) -> bool:
-    """Tells whether a voter finds at least a part of this name anywhere in the question."""
-    return has_part_of_name(" ".join((question.text, question.full_text, *question.options)), nominee)
-
-
 def _check_nominees_named(draft: ElectionDraft) -> None:
-    """Refuses a Yes/No question that shows no part of its nominee's name, unless its contest words all of them so."""
-    wordings = {contest.id: contest.terms.yes_no.text for contest in draft.contests or ()}
-    for question, ids, nominee in zip(draft.questions, draft.question_ids or (), draft.nominees or (), strict=False):
-        is_common = ids.nominee and question.text == wordings[ids.contest]
-        if nominee and not is_common and not shows_nominee(question, nominee):
-            detail = f"a Yes to {question.text!r} would elect {nominee!r}: name that candidate in the question"
-            raise DefinitionError(detail, cause="nominee_not_named", values={"name": nominee})
+    """Refuses a Yes/No question that needs its nominee's line and lacks it, as happens during an upgrade."""
+    for number, nominee in unnamed_nominees(draft).items():
+        text = draft.questions[number].text
+        detail = f"a Yes to {text!r} would elect {nominee!r}: name that candidate in the question"
+        raise DefinitionError(detail, cause="nominee_not_named", values={"name": nominee})
 
 
 def check_unopposed_once(draft: ElectionDraft) -> None:

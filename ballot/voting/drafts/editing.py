@@ -19,6 +19,7 @@ from ..definitions.question import checking
 from ..scheme import DEFAULT_SCHEME, is_named_vote, named_scheme
 from ..seating.workable import check_effects, check_workable
 from .draft import ElectionDraft, with_contests, without_contests
+from .nominee_lines import without_echoed_lines, without_outdated_line
 from .questions.as_contests import contests_of
 from .questions.from_questions import Revision, with_one_office, with_unopposed
 from .questions.renaming import check_details, check_offices
@@ -58,10 +59,13 @@ def _amended_contests(draft: ElectionDraft, change: DraftChange, nominations: No
         raise DefinitionError("give either contests or questions, but not both", field="/contests")
     contests = contests_of(draft)
     if change.contests is not UNSET:
-        contests = with_ids(change.contests, nominations.nominees, before=contests)
+        entries = with_ids(change.contests, nominations.nominees, before=contests)
+        contests = [without_outdated_line(contest, contests) for contest in entries]
     if change.contests is UNSET and change.questions is not UNSET:
         if questions := list(map(as_defined, change.questions)):
             check_questions(questions)
+        if draft.contests and draft.nominees:
+            questions = without_echoed_lines(questions, with_contests(draft, contests, nominations))
         revision = Revision(contests, nominations, draft.language, one_office=bool(draft.one_office))
         revised = revision.apply(questions, change.question_ids or ())
         if not change.question_ids:

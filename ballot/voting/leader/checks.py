@@ -21,6 +21,7 @@ from ..definitions.question import DefinitionError
 from ..drafts.clear_winners import check_clear_winners, check_unopposed_once
 from ..drafts.documents import decode_draft, encode_ballot, is_derived
 from ..drafts.draft import BALLOT_FIELDS, ElectionDraft, without_half_rule
+from ..drafts.nominee_lines import with_nominee_lines
 from ..election.book import Denied
 from ..election.concluding import ConcludeElection
 from ..election.drafts import AmendElection
@@ -270,16 +271,16 @@ def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDr
     derived = sources.derived(election)
     if opened.across_meeting:
         derived = replace(derived, one_office=derived.one_office or True)
-    # During an upgrade, nodes differ in which motions get `half_suffices`.
-    ballot = without_half_rule(opened)
-    derived = without_half_rule(derived)
+    # During an upgrade, nodes differ in which motions get `half_suffices` or their nominee's line.
+    ballot = with_nominee_lines(without_half_rule(opened))
+    derived = with_nominee_lines(without_half_rule(derived))
     differs = any(getattr(ballot, name) != getattr(derived, name) for name in BALLOT_FIELDS)
     if differs or opened.derived_from != stored.source:
         raise Denied("DraftChanged", "the ballot does not follow from the contests: look at it and open again")
     if opened.questions and opened.one_office and stored.status is DRAFT:
         check_people_at_opening(sources.ballot(election).candidacies)
     if stored.status is DRAFT:
-        check_clear_winners(derived)
+        check_clear_winners(replace(derived, questions=opened.questions))
 
 
 def require_fitting_without_vote(

@@ -8,12 +8,12 @@ from typing import Self
 import msgspec
 
 from .. import tables as t
-from ..contests.names import is_named_in, may_be_respelled, same_key
+from ..contests.names import has_part_of_name, is_named_in, may_be_respelled, same_key
 from ..counting.seat_rules import candidates_of, is_about_things, limits_of
 from ..definitions.definition import Definition
 from ..definitions.one_office import OneOffice, person_of
 from ..definitions.question import Question
-from ..drafts.clear_winners import shows_nominee
+from ..drafts.nominee_lines import has_nominee_line, shows_nominee
 from ..election.book import Denied, definition_of, election_of
 from ..further_rounds.next_round import seats_at_stake
 from ..further_rounds.rounds import CountedRound, FixedRules
@@ -154,22 +154,35 @@ def require_same_nominee(standing: ContestStanding, nominee: str) -> None:
     raise Denied("BadDefinition", detail, cause="round_other_nominee", values={"name": nominee})
 
 
-def require_named_nominee(contest: ContinuedContest, earlier: Definition) -> None:
-    """Raises Denied if a repeated Yes/No vote has a new wording that does not name whom it elects."""
-    standing = contest.standing
-    text = contest.question.text
+def _first_text(standing: ContestStanding, previous_round: Definition) -> str:
     number = standing.decision.rounds[0].question
-    first_text = standing.rounds[0].text if standing.rounds else earlier.questions[number].text
-    if not standing.nominee or is_named_in(text, standing.nominee):
+    return standing.rounds[0].text if standing.rounds else previous_round.questions[number].text
+
+
+def needs_nominee_line(question: Question, standing: ContestStanding, previous_round: Definition) -> bool:
+    """Tells whether a repeated Yes/No vote has a new wording that does not name whom it elects."""
+    nominee = standing.nominee
+    if not nominee or is_named_in(question.text, nominee):
+        return False
+    was_shown = any(shows_nominee(other, nominee) for other in previous_round.questions if other.text == question.text)
+    is_reworded = question.text != _first_text(standing, previous_round)
+    return is_reworded or (was_shown and not shows_nominee(question, nominee))
+
+
+def require_named_nominee(contest: ContinuedContest, earlier: Definition) -> None:
+    """Raises Denied if a repeated Yes/No vote drops every word of the name from its text, or lacks a needed line."""
+    question = contest.question
+    nominee = contest.standing.nominee
+    if not needs_nominee_line(question, contest.standing, earlier):
         return
-    same_questions = [question for question in earlier.questions if question.text == text]
-    was_shown = any(shows_nominee(question, standing.nominee) for question in same_questions)
-    if text != first_text or (was_shown and not shows_nominee(contest.question, standing.nominee)):
+    was_named = has_part_of_name(_first_text(contest.standing, earlier), nominee, min_letters=2)
+    is_named = has_part_of_name(question.text, nominee, min_letters=2)
+    if (was_named and not is_named) or not has_nominee_line(question, nominee):
         detail = (
-            f"a Yes to {text!r} would elect {standing.nominee!r}, so the question must contain that name, in that "
+            f"a Yes to {question.text!r} would elect {nominee!r}, so the question must contain that name, in that "
             "spelling: give anybody else a separate vote"
         )
-        raise Denied("BadDefinition", detail, cause="nominee_not_named", values={"name": standing.nominee})
+        raise Denied("BadDefinition", detail, cause="nominee_not_named", values={"name": nominee})
 
 
 def require_recognisable(one_office: OneOffice, contests: Sequence[ContinuedContest]) -> None:

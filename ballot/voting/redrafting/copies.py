@@ -39,6 +39,7 @@ from ..definitions.one_office import OneOffice, among
 from ..definitions.question import DefinitionError
 from ..drafts.draft import ElectionDraft, with_contests, without_contests, without_half_rule
 from ..drafts.editing import amended
+from ..drafts.nominee_lines import with_nominee_lines
 from ..drafts.questions.as_contests import contests_of
 from ..drafts.questions.renaming import CandidateId, check_withdrawals, still_listed
 from ..drafts.requests import DraftChange
@@ -103,8 +104,8 @@ class Original:
 
     def _follows_from_contests(self) -> bool:
         """Whether its contests still give the same ballot, with the erased nominees as that printed them."""
-        derived = without_half_rule(confirmed(self.sources).derived(self.election))
-        opened = without_half_rule(self.sources.current(self.election))
+        derived = with_nominee_lines(without_half_rule(confirmed(self.sources).derived(self.election)))
+        opened = with_nominee_lines(without_half_rule(self.sources.current(self.election)))
         return (derived.questions, derived.unopposed) == (opened.questions, opened.unopposed)
 
     def contests(self, purpose: Purpose) -> list[DraftContest]:

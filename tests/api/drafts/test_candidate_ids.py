@@ -158,3 +158,11 @@ async def test_a_saved_file_whose_ids_were_deleted_gets_a_warning(committee, con
         "Committee: the limit 'Youth' covers 'Ada'",
         *(f"warning: {warning}" for warning in answer["warnings"]),
     ]
+
+
+async def test_so_does_a_contest_that_joins_a_draft_or_a_meeting(committee):
+    body = {"contests": reserving("Cy Ada Bo", "k2", id="c2")}
+    vote = await committee.draft(contests=reserving("Cy Ada Bo", "k2"))
+    assert (await vote.patch(**body))["warnings"]
+    assert not (await vote.patch(**body))["warnings"]
+    assert (await committee.ask("POST", f"/meetings/{await committee.meeting()}/votes", body))["warnings"]

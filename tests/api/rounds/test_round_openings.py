@@ -172,7 +172,7 @@ async def repeated_yes_no(committee, **fields):
 async def test_a_repeated_yes_no_vote_names_whom_it_elects(committee, form):
     second = await repeated_yes_no(committee)
     [drafted] = (await second.get())[form]
-    for name in ("Otto Reed", "Ilka Moorhouse"):
+    for name in ("Otto Reed", "Otto Moorhouse"):
         await second.patch(**{form: [drafted | {"text": drafted["text"].replace("Ilka Moor", name)}]})
         refusal = await refused(second.open())
         assert refusal.cause == "nominee_not_named" and "Ilka Moor" in refusal.detail

@@ -17,7 +17,7 @@ import {
   standing,
   unlisted,
 } from "./contest.mjs";
-import { isInDoubt, isNamedIn, sameKey } from "./people.mjs";
+import { isInDoubt, sameKey } from "./people.mjs";
 import { isFittedByNodes, pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
 
 /**
@@ -131,8 +131,7 @@ function* inVotes({ rules, max_choices: count }) {
 }
 
 /** @param {Contest} contest @returns {Generator<Finding>} */
-function* inAnswers({ candidates, text, nominee }) {
-  if (nominee && !isNamedIn(text, nominee)) yield ["question", "text", "questions.text.nominee", { name: nominee }];
+function* inAnswers({ candidates }) {
   const words = candidates.map(({ name }) => name.trim().toLowerCase());
   const unclear = words.findIndex((word, at) => !word || words.indexOf(word) < at);
   if (unclear >= 0) yield ["answers", `word${unclear}`, "motion.word.wrong"];

@@ -10,6 +10,7 @@ import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { address } from "../route.mjs";
+import { keepFileWarnings } from "./file-warnings.mjs";
 import { jsonFault } from "./json-fault.mjs";
 
 /**
@@ -70,7 +71,11 @@ export class FromFile extends Component {
   async #draft() {
     const { fields, trustees } = this.#file;
     try {
-      this.#id ||= (await api.post("/api/elections?unfinished=1", fields)).id;
+      if (!this.#id) {
+        const answer = await api.post("/api/elections?unfinished=1", fields);
+        keepFileWarnings(answer);
+        this.#id = answer.id;
+      }
     } catch (error) {
       const { refusal = "", message } = /** @type {Refused} */ (error);
       throw ["MalformedBody", "BadDefinition"].includes(refusal)

@@ -12,6 +12,7 @@ import { UnsentList } from "../roll/unsent-list.mjs";
 import { address, NEW } from "../route.mjs";
 import { mayDraft } from "../stages.mjs";
 import { deletingItem } from "./deleting.mjs";
+import { fileWarnings } from "./file-warnings.mjs";
 import { forgetList, isCarried, keptList } from "./keep.mjs";
 import { readersRow, readReaders } from "./readers.mjs";
 import {
@@ -80,7 +81,7 @@ export class Screen extends Component {
     const { desk } = this;
     const copy = mayDraft() && { label: t("stage.copy"), href: desk.addressOf("copy") };
     const mayConclude = needsNoVote(desk.election) && !lacksCandidates(desk.election);
-    return html`${this.#rows()} ${this.#extras()} ${desk.problems()}
+    return html`${fileWarnings(desk.election)} ${this.#rows()} ${this.#extras()} ${desk.problems()}
       <div class="actions">${button(t("simple.review"), { kind: "main", onClick: () => desk.go("review") })}
         ${mayConclude ? button(t("conclude.link"), { onClick: () => desk.go("results") }) : nothing}
         ${menuButton({ id: "more", label: t("menu.more"), groups: [[copy, deletingItem(desk)]] })}</div>`;

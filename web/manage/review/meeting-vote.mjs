@@ -6,6 +6,7 @@ import { nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { unelectableNotice } from "../contests/unelectable.mjs";
 import { Edit } from "../draft/edit.mjs";
+import { nomineeNotices } from "./nominees.mjs";
 import { nearMatchQuestion, openNearMatch, ruleEffects } from "./rule-effects.mjs";
 
 /** @import { Election } from "../desk.mjs" */
@@ -61,6 +62,6 @@ export class MeetingVoteReview extends Component {
       });
     const match = this.nearMatchIn(vote);
     if (match) return nearMatchQuestion(edit.election, edit.draft.contests, match, answer);
-    return unelectableNotice(vote.questions);
+    return [unelectableNotice(vote.questions), nomineeNotices(edit.draft.contests)];
   }
 }

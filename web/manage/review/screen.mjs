@@ -21,6 +21,7 @@ import { obstacleIn } from "../simple/obstacle.mjs";
 import { ballotPanel } from "./ballot.mjs";
 import { Correcting } from "./correcting.mjs";
 import { Invitation } from "./invitation.mjs";
+import { nomineeNotices } from "./nominees.mjs";
 import { Opening } from "./opening.mjs";
 import { nearMatchQuestion, openNearMatch, ruleEffects } from "./rule-effects.mjs";
 import { Secrecy } from "./secrecy.mjs";
@@ -110,7 +111,7 @@ export class Screen extends Component {
     return html`<div class="review">
       <div class="headline"><h1>${t("simple.check")}</h1>${desk.busy || this.#isOpened ? nothing : back}</div>
       <form novalidate @submit=${submitting(() => this.#send())} @input=${() => this.invitation.follow()}>
-        ${obstacle?.message ?? nothing} ${this.warnings?.view() ?? nothing}
+        ${obstacle?.message ?? nothing} ${this.warnings?.view() ?? nothing} ${nomineeNotices(desk.draft.contests)}
         ${review && !desk.election.first_round ? unelectableNotice(review.questions) : nothing}
         <div class="with-side">
           <div class="stack">
