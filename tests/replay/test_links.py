@@ -1,7 +1,6 @@
 """Commands take an election's link, and what is no record gets no verdict."""
 
 import json
-import subprocess
 
 import pytest
 
@@ -10,7 +9,7 @@ from ballot.client.links import election_in, server_in
 from ballot.ledger.format.base64url import b64
 from tests.support.auditing import run
 from tests.support.exporting import Exporting, serving
-from tests.support.node import PROGRAM, ROOT
+from tests.support.node import verdict
 
 SERVER = "https://vote.example.org:8443"
 ELECTION = bytes(range(240, 256))
@@ -75,5 +74,4 @@ def test_a_file_that_is_no_export_gets_no_verdict(content, tmp_path):
     file.write_bytes(content)
     result = run("audit", file)
     assert (result.exit_code, result.output) == (3, "audit: no verdict, this is not a ballot export of version 1\n")
-    second_verifier = subprocess.run([PROGRAM, ROOT / "web/protocol/verify.mjs", file], capture_output=True, text=True)
-    assert second_verifier.returncode and second_verifier.stdout.startswith("audit: no verdict")
+    assert verdict(file) == (3, f"audit: no verdict, {file} is not a ballot export of version 1")

@@ -17,6 +17,7 @@ from tests.support.attacks import ATTACKS
 from tests.support.attacks.voters import OPENED, amended, redefined, seal_drafts
 from tests.support.auditing import rebuilt, run
 from tests.support.exporting import Exporting, as_bytes, serving
+from tests.support.node import verdict
 
 CHANGES = {
     "version": lambda fields: fields | {"version": 2},
@@ -69,6 +70,13 @@ def test_a_changed_log_fails_although_it_has_an_unknown_kind(log, tmp_path):
     (tmp_path / "log").write_bytes(as_bytes(ATTACKS["a header's kind is altered"].make(log)))
     told = run("audit", tmp_path / "log", "--workers", 1)
     assert (told.exit_code, told.output.splitlines()[-1]) == (1, "audit: FAIL")
+    assert verdict(tmp_path / "log", tmp_path / "missing") == (1, "audit: FAIL")
+
+
+def test_the_second_verifier_gives_no_verdict_either(log, tmp_path):
+    for what in ("export", "kind"):
+        (tmp_path / what).write_bytes(export_with(log, what))
+    assert verdict(tmp_path / "missing", tmp_path / "export", tmp_path / "kind") == (3, f"audit: no verdict, {NEWER}")
 
 
 @pytest.mark.parametrize("change", CHANGES)

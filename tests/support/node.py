@@ -15,7 +15,7 @@ TIMEOUT_S = 600
 
 
 def run(script: str, *arguments: str | Path, data: str | None = None) -> list[Any]:
-    """What `script`, a path in the repository, prints: a JSON value a line. Its exit status is 0 or 1."""
+    """What `script`, a path in the repository, prints: a JSON value a line. Its exit status is 0, 1 or 3."""
     return _printed([str(ROOT / script), *map(str, arguments)], data)
 
 
@@ -27,7 +27,7 @@ def evaluate(code: str) -> list[Any]:
 def _printed(arguments: list[str], data: str | None = None) -> list[Any]:
     command = [PROGRAM, *arguments]
     done = subprocess.run(command, cwd=ROOT, input=data, capture_output=True, text=True, timeout=TIMEOUT_S, check=False)
-    assert done.returncode in (0, 1), done.stderr
+    assert done.returncode in (0, 1, 3), done.stderr
     return [json.loads(line) for line in done.stdout.splitlines()]
 
 
@@ -36,6 +36,13 @@ def audits(exports: list[Path], genesis: str = "", organisers: Iterable[str] = (
     pin = ["--genesis", genesis] if genesis else []
     pin += [f"--organiser-key={one}" for one in organisers]
     return run("web/protocol/verify.mjs", "--json", *pin, *exports)
+
+
+def verdict(*exports: Path) -> tuple[int, str]:
+    """Returns the second verifier's exit status and last line."""
+    command = [PROGRAM, "web/protocol/verify.mjs", *map(str, exports)]
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=TIMEOUT_S, check=False)
+    return done.returncode, (done.stdout or done.stderr).splitlines()[-1]
 
 
 @contextmanager

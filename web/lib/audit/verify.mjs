@@ -2,11 +2,13 @@
 //
 //   node verify.mjs EXPORT... [--genesis HASH] [--organiser-key FINGERPRINT]... [--json]
 //
-// With --json one line a file. Exit status: 0 when all pass, 1 when one does not, 2 for wrong usage.
+// With --json one line a file. Exit status: 0 when all pass, 1 when one fails, 2 for wrong usage, and 3 when none
+// fails but one has no verdict.
 
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { NO_EXPORT, readExport } from "../format/export.mjs";
+import { NEWER } from "../format/newer.mjs";
 import { audit } from "./run.mjs";
 
 const USAGE = "usage: node verify.mjs EXPORT... [--genesis HASH] [--organiser-key FINGERPRINT]... [--json]";
@@ -17,6 +19,10 @@ const OPTIONS = {
   "organiser-key": { type: "string", multiple: true, default: [] },
   json: { type: "boolean", default: false },
 };
+
+const PASSED = 0;
+const FAILED = 1;
+const NO_VERDICT = 3;
 
 const ENDINGS = { concluded: "concluded without a vote", unopened: "ended without being opened" };
 
@@ -87,22 +93,34 @@ function show(file, report) {
   const rounds = report.elections.flatMap((election) => (election.rounds ?? []).flat());
   const changed = [...new Set(rounds.filter(({ changes }) => changes.length).map(({ election }) => election))];
   const reservation = changed.length ? `; but the organiser CHANGED a further round: ${changed.join(", ")}` : "";
-  console.log(`audit: ${report.passed ? "PASS" : "FAIL"}${reservation}`);
+  if (report.newer) console.log(`audit: no verdict, ${NEWER}`);
+  else console.log(`audit: ${report.passed ? "PASS" : "FAIL"}${reservation}`);
+}
+
+/** Reads a file, or says why it cannot. @param {string} file */
+function bytesOf(file) {
+  try {
+    return new Uint8Array(readFileSync(file));
+  } catch (error) {
+    console.error(`audit: no verdict, ${file} cannot be read: ${/** @type {Error} */ (error).message}`);
+    return null;
+  }
+}
+
+/** Audits a file, prints the report, and returns its exit status. @param {string} file */
+async function verify(file) {
+  const bytes = bytesOf(file);
+  if (!bytes) return NO_VERDICT;
+  const report = await audit(readExport(bytes), genesis.toLowerCase(), undefined, organisers);
+  const isNoExport = !report.entries && report.findings[0]?.detail === NO_EXPORT;
+  if (json) console.log(JSON.stringify(report));
+  else if (isNoExport) console.log(`audit: no verdict, ${file} is ${NO_EXPORT}`);
+  else show(file, report);
+  if (isNoExport || report.newer) return NO_VERDICT;
+  return report.passed ? PASSED : FAILED;
 }
 
 const { files, genesis, organisers, json } = read();
-let passed = true;
-for (const file of files) {
-  const report = await audit(
-    readExport(new Uint8Array(readFileSync(file))),
-    genesis.toLowerCase(),
-    undefined,
-    organisers,
-  );
-  passed &&= report.passed;
-  if (json) console.log(JSON.stringify(report));
-  else if (!report.entries && report.findings[0]?.detail === NO_EXPORT)
-    console.log(`audit: no verdict, ${file} is ${NO_EXPORT}`);
-  else show(file, report);
-}
-process.exitCode = passed ? 0 : 1;
+const statuses = [];
+for (const file of files) statuses.push(await verify(file));
+process.exitCode = statuses.includes(FAILED) ? FAILED : Math.max(...statuses);
