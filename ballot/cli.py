@@ -35,6 +35,11 @@ COMMANDS = {
     "voter": (".people.voter_cli", "Vote, and check that your vote was published."),
 }
 """Where each command is, and its line in `ballot --help`."""
+SECTIONS = {
+    "Try it": "up demo",
+    "Elections": "organiser meeting voter trustee replay password",
+    "Servers": "host status operator serve node keys migrate pages drill",
+}
 LOCATIONS = {name: f"{module}:{name}" for name, (module, _) in COMMANDS.items()}
 
 
@@ -52,13 +57,13 @@ class Commands(PlainErrors):
             extra = {"demo": "embedded", "up": "embedded", "host": "host"}.get(context.invoked_subcommand or "", "node")
             raise click.ClickException(f"this command needs {package}: pip install 'ballot-ledger[{extra}]'") from error
 
-    def format_commands(self, context: click.Context, formatter: click.HelpFormatter) -> None:
-        with formatter.section("Commands"):
-            formatter.write_dl([(name, line) for name, (_, line) in COMMANDS.items()])
+    def summaries(self, context: click.Context) -> dict[str, str]:
+        return {name: line for name, (_, line) in COMMANDS.items()}
 
 
 @click.group(
     cls=Commands,
+    sections=SECTIONS,
     commands=LazyCommands(LOCATIONS),
     context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100},
 )

@@ -18,7 +18,16 @@ COMMANDS = {
 }
 
 
-@click.group(cls=PlainErrors, commands=LazyCommands(COMMANDS), context_settings={"help_option_names": ["-h", "--help"]})
+@click.group(
+    cls=PlainErrors,
+    commands=LazyCommands(COMMANDS),
+    context_settings={"help_option_names": ["-h", "--help"]},
+    sections={
+        "Check": "audit receipt count rebuild",
+        "Read the log": "export log show",
+        "Watch the servers": "follow witness-key",
+    },
+)
 def replay() -> None:
     """Check elections yourself, without trusting the servers.
 

@@ -14,12 +14,16 @@ class CommandGroup(click.Group):
         super().__init__(*arguments, **options)
         self._sections = sections or {}
 
-    def format_commands(self, context: click.Context, formatter: click.HelpFormatter) -> None:
-        summaries = {
+    def summaries(self, context: click.Context) -> dict[str, str]:
+        """Returns each visible command's `short_help`, or else the first sentence of its help."""
+        return {
             name: command.get_short_help_str(sys.maxsize)
             for name in self.list_commands(context)
             if (command := self.get_command(context, name)) and not command.hidden
         }
+
+    def format_commands(self, context: click.Context, formatter: click.HelpFormatter) -> None:
+        summaries = self.summaries(context)
         for heading, names in self._sections.items():
             with formatter.section(heading):
                 formatter.write_dl([(name, summaries.pop(name)) for name in names.split()])

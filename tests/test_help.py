@@ -47,11 +47,14 @@ def test_such_an_id_keeps_its_place_before_a_file() -> None:
     assert (len(given["election"]), str(given["file"])) == (16, __file__)
 
 
-@pytest.mark.parametrize("path", [path for path in ALL if isinstance(ALL[path], click.Group)], ids=" ".join)
-def test_a_group_lists_each_command_with_its_whole_summary(path):
-    text = " ".join(CliRunner().invoke(main, [*path, "--help"], terminal_width=78).output.split())
-    for name, command in ALL[path].commands.items():
-        assert command.hidden or f"{name} {command.get_short_help_str(1000)}" in text
+@pytest.mark.parametrize("path", [(), *(path for path in ALL if isinstance(ALL[path], click.Group))], ids=" ".join)
+def test_a_group_lists_each_command_with_its_whole_summary_on_one_line(path):
+    group = ALL.get(path, main)
+    output = CliRunner().invoke(main, [*path, "--help"], terminal_width=78).output
+    lines = [" ".join(line.split()) for line in output.splitlines()]
+    summaries = group.summaries(click.Context(group))
+    assert summaries.keys() >= {name for name, command in group.commands.items() if not command.hidden}
+    assert [name for name, summary in summaries.items() if f"{name} {summary}" not in lines] == []
 
 
 def test_the_option_for_a_server_has_one_name():

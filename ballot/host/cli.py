@@ -116,7 +116,14 @@ def _refuse_record(file: BinaryIO) -> None:
         raise HostError(f"{path.name} only describes a backup: give {path.with_suffix('.age').name}")
 
 
-@click.group(cls=CommandGroup)
+@click.group(
+    cls=CommandGroup,
+    sections={
+        "Set up": "install run grow join uninstall",
+        "Look after": "doctor backup upgrade pack",
+        "Repair": "restore rebuild resync clock",
+    },
+)
 def host() -> None:
     """Run a real server on one machine: HTTPS, mail and backups.
 
@@ -128,7 +135,7 @@ def host() -> None:
     require_linux()
 
 
-@host.command()
+@host.command(short_help="Run the server until Ctrl-C.")
 @settings_options
 def run(folder: HostFolder, new_password: bool, **options: Any) -> None:
     """Run the server under NAME, such as vote.example.org, until Ctrl-C.
@@ -153,7 +160,7 @@ def run(folder: HostFolder, new_password: bool, **options: Any) -> None:
             supervise(folder, say)
 
 
-@host.command()
+@host.command(short_help="Run the server as a service, which survives a reboot.")
 @settings_options
 @click.option("--user", default="ballot", show_default=True, help="Who runs the service. Made if there is none.")
 @unit_option
@@ -194,7 +201,7 @@ def install(folder: HostFolder, new_password: bool, user: str, unit: Path, **opt
         say("This host serves as soon as `ballot host grow` has added it.")
 
 
-@host.command()
+@host.command(short_help="Upgrade the server, with its Python and PostgreSQL.")
 @click.argument("folder", required=False, type=click.Path(path_type=Path, resolve_path=True))
 @click.option("--python", default="python3", show_default=True, help="The Python to install it for.")
 @unit_option
@@ -272,7 +279,7 @@ def uninstall(unit: Path, delete_data: bool, yes: bool, folder: HostFolder) -> N
             say(f"The backups in {place} stay.")
 
 
-@host.command()
+@host.command(short_help="Check the site, certificate, clock, disk, mail and backups.")
 @data_option
 @click.option("--test-mail", is_flag=True, help="Also send the admins an email, to see that the provider takes it.")
 def doctor(folder: HostFolder, test_mail: bool) -> None:
@@ -292,7 +299,7 @@ def doctor(folder: HostFolder, test_mail: bool) -> None:
     sys.exit(not is_well)
 
 
-@host.command()
+@host.command(short_help="Recreate the server's tables from its log.")
 @data_option
 def rebuild(folder: HostFolder) -> None:
     """Recreate the server's tables from its log, for example when it says that they contradict it.
@@ -305,7 +312,7 @@ def rebuild(folder: HostFolder) -> None:
     rebuild_host(folder)
 
 
-@host.command()
+@host.command(short_help="Empty this host, so that it copies the log again.")
 @data_option
 @click.option(
     "--discard-evidence", is_flag=True, help="Go on even if it has entries that the others lost. Keep a copy."
@@ -321,7 +328,7 @@ def resync(folder: HostFolder, discard_evidence: bool) -> None:
     resync_host(folder, discards_evidence=discard_evidence)
 
 
-@host.command()
+@host.command(short_help="Pack the database for an image with a newer PostgreSQL.")
 @data_option
 def pack(folder: HostFolder) -> None:
     """Pack the database for a container image that has a newer PostgreSQL.
@@ -394,7 +401,7 @@ def backup(folder: HostFolder, file: BinaryIO | None) -> None:
         checks.backup_folder(folder, config)
 
 
-@host.command()
+@host.command(short_help="Bring a backup to an empty machine.")
 @click.argument("file", type=click.File("rb"))
 @data_option
 @click.option("--yes", is_flag=True, help="Do not ask whether the old server is gone.")
@@ -425,7 +432,7 @@ def restore(file: BinaryIO, folder: HostFolder, yes: bool) -> None:
     say("Restored. Let the name lead to this machine, and run `ballot host install`.")
 
 
-@host.command()
+@host.command(short_help="Add two more hosts, or replace a lost one.")
 @click.argument("names", nargs=2)
 @data_option
 def grow(names: tuple[str, str], folder: HostFolder) -> None:
@@ -446,7 +453,7 @@ def grow(names: tuple[str, str], folder: HostFolder) -> None:
     say("The cluster has three hosts.")
 
 
-@host.command()
+@host.command(short_help="Set this empty machine up as a further host.")
 @click.argument("file", type=click.Path(path_type=Path, exists=True, dir_okay=False))
 @data_option
 def join(file: Path, folder: HostFolder) -> None:

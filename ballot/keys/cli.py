@@ -21,7 +21,7 @@ def keys() -> None:
     """
 
 
-@keys.command("init")
+@keys.command("init", short_help="Make all keys and secrets of a new cluster.")
 @click.argument("folder", type=click.Path(path_type=Path))
 @click.option("--nodes", default=3, show_default=True, type=click.IntRange(1, 9), help="Number of nodes.")
 @click.option("--origin", required=True, help="The name of the log, for ever, such as ballot.example.org.")

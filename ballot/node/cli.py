@@ -150,7 +150,7 @@ def node_resync(discard_evidence: bool) -> None:
         asyncio.run(resync(settings_or_exit(), click.echo, discards_evidence=discard_evidence))
 
 
-@node.command("recover")
+@node.command("recover", short_help="Go on alone, after a majority of the nodes is lost.")
 @click.option("--yes", "confirmed", is_flag=True, help="Do not ask for confirmation.")
 @click.option("--force", is_flag=True, help="Go on even if other nodes seem to be running.")
 @click.option("--restored", is_flag=True, help="The database was restored from a dump, as no node was left.")

@@ -56,7 +56,7 @@ def _change_role(email: str, role: str, *, grant: bool) -> None:
         asyncio.run(change_role(settings_or_exit(), email, role, grant=grant))
 
 
-@operator.command("clock")
+@operator.command("clock", short_help="Check the node's time, or accept the machine's.")
 @click.option("--accept", is_flag=True, help="The machine's clock is right: use it from now on.")
 def operator_clock(accept: bool) -> None:
     """Say whether the node's time is in order, or accept the machine's clock.
@@ -75,7 +75,7 @@ def operator_clock(accept: bool) -> None:
             click.echo("the node's time is in order")
 
 
-@operator.command("acknowledge-fork")
+@operator.command("acknowledge-fork", short_help="End the alarm about a fork of the log.")
 @click.argument("fork")
 def operator_acknowledge_fork(fork: str) -> None:
     """End the alarm about a FORK of the log, and list the elections that may have lost ballots.

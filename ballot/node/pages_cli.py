@@ -49,7 +49,7 @@ def publish_command() -> None:
     click.echo(f"pages {digest.hex()} are in force, entry {index}")
 
 
-@pages.command("file")
+@pages.command("file", short_help="Save a page as one HTML file.")
 @click.argument("page", type=click.Choice(["vote", "meeting", "trustee", "manage"]))
 @click.argument("nodes", nargs=-1, required=True, metavar="URL...")
 @click.option("--out", type=click.Path(dir_okay=False, path_type=Path), help="The file to write.  [default: PAGE.html]")

@@ -65,7 +65,7 @@ def codes() -> None:
     """
 
 
-@codes.command(cls=ElectionCommand)
+@codes.command(cls=ElectionCommand, short_help="Make the code file, and put its members on the roll.")
 @election_argument
 @click.argument("file", required=False, type=click.Path(exists=True, dir_okay=False, allow_dash=True, path_type=Path))
 @click.option("--way", type=click.Choice(get_args(Way)), help="How voters sign in. It is remembered.")
@@ -134,7 +134,7 @@ def _check_new_file(election: dict[str, Any], file: CodeFile, *, yes: bool) -> N
     confirm(yes, "Earlier letters will not work for this vote. Use a new code file?")
 
 
-@codes.command(cls=ElectionCommand)
+@codes.command(cls=ElectionCommand, short_help="Write the letters as a page to print.")
 @election_argument
 @click.option("--out", type=file_type, default="letters.html", show_default=True, help="The page to write.")
 @click.option("--paper", type=click.Choice(["A4", "Letter"], case_sensitive=False), default="A4", help="Default: A4.")
@@ -160,7 +160,7 @@ def letters(election: bytes, out: Path, paper: str, window: str, **options: Any)
     run(keeping, work, options, lambda done: "\n".join([f"letters: {done['letters']}", *done["files"]]))
 
 
-@codes.command(cls=ElectionCommand)
+@codes.command(cls=ElectionCommand, short_help="Write the codes as CSV, for mail merge.")
 @election_argument
 @click.option("--out", type=file_type, default="letters.csv", show_default=True, help="The table to write.")
 @without_email_option
@@ -178,7 +178,7 @@ def merge(election: bytes, out: Path, **options: Any) -> None:
     run(keeping, work, options)
 
 
-@codes.command(cls=ElectionCommand)
+@codes.command(cls=ElectionCommand, short_help="Mail the links through your own mail account.")
 @election_argument
 @account_options
 @yes_option
@@ -199,7 +199,7 @@ def send(election: bytes, yes: bool, **options: Any) -> None:
     run(keeping, work, options)
 
 
-@codes.command(cls=ElectionCommand)
+@codes.command(cls=ElectionCommand, short_help="Replace a lost or leaked code.")
 @election_argument
 @click.argument("member")
 @yes_option

@@ -51,7 +51,7 @@ def acts(election: bytes, **options: Any) -> None:
     run(organising, work, options, _acts_text)
 
 
-@click.command(cls=ElectionCommand)
+@click.command(cls=ElectionCommand, short_help="Keep the records until a certain day.")
 @election_argument
 @click.argument("day", type=click.DateTime(["%Y-%m-%d"]))
 @yes_option
@@ -71,7 +71,7 @@ def keep(election: bytes, day: datetime, yes: bool, **options: Any) -> None:
     run(organising, work, options, _committee_text)
 
 
-@click.command("hand-over", cls=ElectionCommand)
+@click.command("hand-over", cls=ElectionCommand, short_help="As an admin, give an election to somebody else.")
 @election_argument
 @click.argument("successor")
 @yes_option

@@ -90,7 +90,7 @@ def deadline(election: bytes, time: datetime, mail: bool, yes: bool, **options: 
     run(signing, work, options)
 
 
-@click.command(cls=ElectionCommand)
+@click.command(cls=ElectionCommand, short_help="Show a notice on the ballot.")
 @election_argument
 @click.argument("text")
 @mail_option
@@ -106,7 +106,7 @@ def notice(election: bytes, text: str, mail: bool, yes: bool, **options: Any) ->
     run(signing, work, options)
 
 
-@click.command(cls=ElectionCommand)
+@click.command(cls=ElectionCommand, short_help="Record that a candidate withdraws.")
 @election_argument
 @click.argument("name")
 @click.option("--question", type=click.IntRange(1), help="Its number, from 1, if the name stands in several.")
@@ -143,7 +143,7 @@ def withdraw(
     run(signing, work, options, lambda shown: f"withdrawn: {', '.join(shown['withdrawn']) or 'nobody'}")
 
 
-@click.command(cls=ElectionCommand)
+@click.command(cls=ElectionCommand, short_help="Cancel an election for good.")
 @election_argument
 @click.option("--reason", default="", help="Why. Voters read it in their mail.")
 @no_mail_option

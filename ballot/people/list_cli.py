@@ -12,7 +12,7 @@ from .prompts import run
 FIELDS = ("id", "title", "status", "opens_at", "closes_at", "roll_size", "cast", "meeting", "seat")
 
 
-@click.command("list")
+@click.command("list", short_help="List your elections.")
 @click.option("--status", type=click.Choice([status.value for status in Status]), help="Only those in this state.")
 @reach_options
 def list_(status: str | None, **options: Any) -> None:

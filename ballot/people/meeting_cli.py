@@ -42,7 +42,14 @@ json_file = click.Path(exists=True, dir_okay=False, path_type=Path)
 Fields = dict[str, Any]
 
 
-@click.group(cls=CommandGroup)
+@click.group(
+    cls=CommandGroup,
+    sections={
+        "Prepare": "call add next drop quorum",
+        "Hold the meeting": "begin attendance show open close end",
+        "Afterwards": "minutes",
+    },
+)
 def meeting() -> None:
     """Chair a meeting: votes in the room, verdicts at once. docs/reference/commands.md explains everything.
 
@@ -91,7 +98,7 @@ def call(file: Path, encoding: str, **options: Any) -> None:
     run(organising, work, options)
 
 
-@meeting.command(cls=ElectionCommand)
+@meeting.command(cls=ElectionCommand, short_help="Show the agenda, the verdicts and what is due.")
 @meeting_argument
 @reach_options
 def show(meeting: bytes, **options: Any) -> None:
@@ -104,7 +111,7 @@ def show(meeting: bytes, **options: Any) -> None:
     _chair(meeting, work, options)
 
 
-@meeting.command(cls=ElectionCommand)
+@meeting.command(cls=ElectionCommand, short_help="Change the quorum.")
 @meeting_argument
 @click.argument("quorum")
 @click.option("--by", type=click.Choice(["heads", "weight"]), default="heads", help="What it counts. Default: heads.")
@@ -115,7 +122,7 @@ def quorum(meeting: bytes, quorum: str, by: str, **options: Any) -> None:
     _chair(meeting, lambda chair: chair.set_quorum(asked, by), options)
 
 
-@meeting.command(cls=ElectionCommand)
+@meeting.command(cls=ElectionCommand, short_help="Put a vote at the end of the agenda.")
 @meeting_argument
 @click.argument("file", type=json_file, required=False)
 @click.option("--motion", metavar="TEXT", help="A motion that needs more than half of those who say yes or no.")
@@ -152,7 +159,7 @@ def add(
     run(organising, work, options, meeting_text)
 
 
-@meeting.command("next", cls=ElectionCommand)
+@meeting.command("next", cls=ElectionCommand, short_help="Reorder the agenda.")
 @meeting_argument
 @click.argument("votes", metavar="VOTE...", nargs=-1, required=True)
 @reach_options

@@ -39,7 +39,7 @@ REENTRY_WARNING = (
 )
 
 
-@click.group(cls=CommandGroup)
+@click.group(cls=CommandGroup, short_help="Record votes on paper or by hand.")
 def paper() -> None:
     """Record votes on paper, in an election with "paper": true, or by hand in a meeting's vote.
 
@@ -94,7 +94,7 @@ def voted(election: bytes, members: tuple[str, ...], undo: bool, **options: Any)
     run(keeping, work, options)
 
 
-@paper.command(cls=ElectionCommand)
+@paper.command(cls=ElectionCommand, short_help="Enter the paper ballots from files.")
 @election_argument
 @click.argument("files", metavar="FILE...", nargs=-1, type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.option("--write-in", "written", multiple=True, metavar="NAME", help="A name that voters wrote in. Repeatable.")
@@ -139,7 +139,7 @@ def ballots(
     run(keeping, work, options, _state_text)
 
 
-@paper.command("confirm", cls=ElectionCommand)
+@paper.command("confirm", cls=ElectionCommand, short_help="Confirm what another organiser entered.")
 @election_argument
 @yes_option
 @signing_options

@@ -41,7 +41,7 @@ def proxies() -> None:
     """
 
 
-@proxies.command(cls=ElectionCommand)
+@proxies.command(cls=ElectionCommand, short_help="Set how many proxies one member may hold.")
 @election_argument
 @click.argument("most", type=click.IntRange(0, MOST_PROXIES))
 @reach_options

@@ -15,7 +15,7 @@ from .times import placed, typed_time
 title_option = click.option("--title", help="The title of the new draft, if it is another.")
 
 
-@click.command(cls=ElectionCommand)
+@click.command(cls=ElectionCommand, short_help="Show how many must still take part.")
 @election_argument
 @reach_options
 def quorum(election: bytes, **options: Any) -> None:
@@ -41,7 +41,7 @@ def _quorum_line(one: dict[str, Any]) -> str:
     return f"{one['text']} Quorum: {state} ({one['reached']} of {one['needed']})"
 
 
-@click.command(cls=ElectionCommand)
+@click.command(cls=ElectionCommand, short_help="Make a new draft like an earlier election.")
 @election_argument
 @title_option
 @click.option("--no-voters", is_flag=True, help="Begin with an empty roll.")
@@ -58,7 +58,7 @@ def copy(election: bytes, title: str | None, no_voters: bool, **options: Any) ->
     run(organising, work, options)
 
 
-@click.command("second-round", cls=ElectionCommand)
+@click.command("second-round", cls=ElectionCommand, short_help="Draft a second round for the open seats.")
 @election_argument
 @title_option
 @click.option("--best", type=click.IntRange(2), help="So many candidates go on. Default: two for each open seat.")

@@ -54,7 +54,15 @@ within_option = click.option(
 )
 
 
-@click.group(cls=CommandGroup)
+@click.group(
+    cls=CommandGroup,
+    sections={
+        "Your account": "register login logout",
+        "Vote": "elections cast ask proxy",
+        "In a meeting": "attend leave",
+        "Check": "status claim",
+    },
+)
 def voter() -> None:
     """Vote from the command line.
 
@@ -186,7 +194,7 @@ def cast(election: bytes, votes: tuple[str, ...], within: float, yes: bool, **op
     run(session, lambda at: work.cast(at, election, votes, within, yes), options)
 
 
-@voter.command()
+@voter.command(short_help="Show your votes, and check that they were published.")
 @reach_options
 @click.option("--offline", is_flag=True, help="Do not ask a server: show only what is in the wallet.")
 @voter_option
@@ -201,7 +209,7 @@ def status(offline: bool, **options: Any) -> None:
         raise click.ClickException("a receipt or ballot is not right: keep the wallet, and tell the organiser")
 
 
-@voter.command(cls=ElectionCommand)
+@voter.command(cls=ElectionCommand, short_help="Say that you did not use your credential.")
 @reach_options
 @click.argument("election")
 @within_option
@@ -238,7 +246,7 @@ def leave(meeting: bytes, **options: Any) -> None:
     run(session, lambda at: attending.leave(at, meeting), options)
 
 
-@voter.command(cls=ElectionCommand)
+@voter.command(cls=ElectionCommand, short_help="Show the proxies that you gave or hold.")
 @reach_options
 @election_argument
 @click.option("--to", "holder", metavar="MEMBER", help="Give it to the member with this number, address or id.")

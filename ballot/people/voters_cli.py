@@ -20,7 +20,7 @@ _PRIVATE = "number", "name", "email"
 _LONGEST_NUMBER = 64
 
 
-@click.command(cls=ElectionCommand)
+@click.command(cls=ElectionCommand, short_help="List the voters, and say who took part.")
 @election_argument
 @click.option("--csv", "as_csv", is_flag=True, help="For a spreadsheet.")
 @click.option("--took-part", type=click.Choice(["yes", "no"]), help="Only those who did, or did not.")

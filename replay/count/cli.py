@@ -48,7 +48,7 @@ SEATED_OTHERWISE = "This election was decided by earlier rules for the seats, wh
 ANSWERS = ("yes", "no", "abstain")
 
 
-@click.command("count")
+@click.command("count", short_help="Count a file of ballots, and print every round.")
 @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.option("--method", type=click.Choice(list(METHODS)), help="The counting method. A JSON download states its own.")
 @click.option("--seats", type=click.IntRange(1), help="Number of seats. Default: what a BLT file says, else 1.")

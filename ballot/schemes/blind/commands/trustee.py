@@ -87,7 +87,7 @@ def release(**options: Any) -> None:
     run(_holding, lambda holder: _release(holder, options["election"], options["yes"]), options)
 
 
-@click.command()
+@click.command(short_help="Hold a key for each vote of a meeting.")
 @click.argument("key", metavar="FOLDER", type=click.Path(file_okay=False, resolve_path=True, path_type=Path))
 @node_options
 @once_option

@@ -16,7 +16,7 @@ NEW_KEY = "`ballot trustee join`, in a new file"
 WRONG_SCHEME = "this election uses the mix-net: see `ballot trustee join` and `count`"
 
 
-@click.command()
+@click.command(short_help="Make your key for a mix-net.")
 @at_a_node
 @once_option
 def join(**options: Any) -> None:
@@ -28,7 +28,7 @@ def join(**options: Any) -> None:
     run(partial(_visiting, may_be_new=True), Visit.join, options)
 
 
-@click.command()
+@click.command(short_help="Shuffle and decrypt the ballots of a mix-net.")
 @at_a_node
 @once_option
 def count(**options: Any) -> None:
