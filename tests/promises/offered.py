@@ -39,8 +39,9 @@ FOR_PROGRAMS = {
     "schemes/open/voting": "ballot definition",
     "voting": "attestation choice roll_leaf tally trustee write_in",
     "voting/counting": """
-        __init__ at_opening borda conditions heads irv lot majority marks meek method motion outcome result_types
-        schulze score seat_rules stability star stv verdict withdrawal words""",
+        __init__ apportionment at_opening borda conditions cumulative heads irv list_outcome list_rules lot majority
+        marks meek method motion outcome party_lists result_types schulze score seat_rules stability star stv verdict
+        withdrawal words""",
     "voting/seating": "contest decision decision_types editions finishing_order unopposed",
     "voting/further_rounds": "rounds second_round",
     "voting/cryptography": "__init__ ed25519 keycheck",
