@@ -132,10 +132,10 @@ def _schemas(operations: Sequence[Operation]) -> tuple[Document, dict[type, Docu
         shapes["Question"]["properties"]["method"]["enum"] = list(METHODS)
     names = dict(zip(types, written, strict=True))
     for owner in rules.keys() & shapes.keys():
-        # The map stays beside the known rules, so that generated clients can still look up any name.
+        # Any map remains valid, because the server ignores some values of other types, such as `[]` for `ratios`.
         fields = shapes[owner]["properties"]
         description = fields["rules"].pop("description")
-        fields["rules"] = {"description": description, "allOf": [fields["rules"], names[rules[owner]]]}
+        fields["rules"] = {"description": description, "anyOf": [names[rules[owner]], fields["rules"]]}
     return dict(shapes), names
 
 

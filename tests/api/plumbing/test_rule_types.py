@@ -14,7 +14,10 @@ from ballot.voting.drafts.requests import DraftBody
 from tests.support.api.schemas import api_document, violations
 from tests.support.decisions import random_contest
 
-QUESTION = {"$ref": "#/components/schemas/Question"}
+RULES = {
+    "questions": {"$ref": "#/components/schemas/QuestionRules"},
+    "contests": {"$ref": "#/components/schemas/ContestRules"},
+}
 DRAFT = {"$ref": "#/components/schemas/DraftBody"}
 
 
@@ -38,7 +41,7 @@ def test_every_rule_has_a_type_and_a_meaning():
 def test_the_document_allows_the_rules_that_a_method_counts_by(method):
     for seed in range(20):
         question = random_contest(Random(seed), method).question
-        assert violations(QUESTION, msgspec.to_builtins(question)) == []
+        assert violations(RULES["questions"], msgspec.to_builtins(question.rules)) == []
 
 
 @pytest.mark.parametrize(
@@ -55,10 +58,20 @@ def test_the_document_allows_the_rules_that_a_method_counts_by(method):
 )
 def test_the_document_and_a_drafts_check_agree(field, rule, right, wrong):
     accepted = draft_with(field, {rule: right})
-    assert violations(DRAFT, accepted) == []
+    assert violations(RULES[field], {rule: right}) == []
     assert rule.encode() in encode_draft(draft_of(msgspec.convert(accepted, DraftBody)))
 
     refused = draft_with(field, {rule: wrong})
-    assert violations(DRAFT, refused) == [f"$.{field}[0].rules.{rule}"]
+    assert violations(RULES[field], {rule: wrong}) == [f"$.{rule}"]
     with pytest.raises(DefinitionError):
         encode_draft(draft_of(msgspec.convert(refused, DraftBody)))
+
+
+@pytest.mark.parametrize(
+    ("field", "rules"),
+    [("questions", {"ratios": []}), ("questions", {"limits": {}}), ("contests", {"half_suffices": 1})],
+)
+def test_the_document_allows_what_the_server_ignores(field, rules):
+    draft = draft_with(field, rules)
+    assert encode_draft(draft_of(msgspec.convert(draft, DraftBody)))
+    assert violations(DRAFT, draft) == []
