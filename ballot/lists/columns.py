@@ -61,7 +61,7 @@ class Chosen(msgspec.Struct, frozen=True, kw_only=True):
 class Column(msgspec.Struct, frozen=True):
     number: Annotated[int, doc("From 1.")]
     heading: str
-    example: str
+    example: Annotated[str, doc("A value from this column.")]
     role: Annotated[Role | None, doc("What it is read as. Null if it is ignored.")] = None
     hidden: Annotated[bool, doc("The workbook hides it, so it gets a role only by choice.")] = False
 

@@ -38,7 +38,7 @@ Cause = Literal[
 
 class RefusedLine(msgspec.Struct, frozen=True):
     line: Annotated[int, doc("From 1, counting the header. In JSON, the position in the list.")]
-    value: str
+    value: Annotated[str, doc("The text that is at fault.")]
     reason: Annotated[str, doc("Why it was left out, for people.")]
     cause: Annotated[Cause, doc("The same for programs.")] = "address"
 

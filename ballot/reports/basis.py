@@ -19,7 +19,7 @@ from .influence import Influence
 class DecidingCount(msgspec.Struct, frozen=True):
     """The count of a question as it was put in one round. A recount is not part of the signed tally."""
 
-    round: int
+    round: Annotated[int, doc("The round of voting, from 1.")]
     question: Question
     result: Result
     outcome: QuestionOutcome

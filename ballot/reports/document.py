@@ -5,17 +5,19 @@
 
 import re
 import unicodedata
-from typing import Literal
+from typing import Annotated, Literal
 
 import msgspec
 
+from ..voting.descriptions import doc
+
 
 class MemberCell(msgspec.Struct, frozen=True):
-    """A member in a table. Where only the code file has their name, the renderer looks it up by `id`."""
+    """A member in a table."""
 
-    id: str
+    id: Annotated[str, doc("Where only the code file has the member's name, the renderer looks it up by this id.")]
     text: str
-    erased: bool | msgspec.UnsetType = msgspec.UNSET
+    erased: Annotated[bool | msgspec.UnsetType, doc("There only if the member's details were erased.")] = msgspec.UNSET
 
 
 Cell = str | MemberCell
@@ -23,66 +25,62 @@ TextStyle = Literal["plain", "decision", "quote", "notice", "detail"]
 
 
 class HeadingBlock(msgspec.Struct, frozen=True, tag="heading"):
-    """`level` 1 is an item of the agenda or a section, and 2 a part of it."""
-
     text: str
-    level: Literal[1, 2] = 1
+    level: Annotated[Literal[1, 2], doc("1 is an item of the agenda or a section, and 2 a part of it.")] = 1
 
 
 class TextBlock(msgspec.Struct, frozen=True, tag="text"):
-    """A paragraph, which may have line breaks. A `quote` is wording that was voted on.
-
-    A quote, and a note that is `verbatim`, run in their own direction. All else runs in that of the minutes.
-    A text that `is_repeat` also stands in the list of decisions, so a renderer of the whole document leaves it out.
-    """
+    """A paragraph, which may have line breaks."""
 
     text: str
-    style: TextStyle = "plain"
-    verbatim: bool = False
-    is_repeat: bool = False
+    style: Annotated[TextStyle, doc("A `quote` is wording that was voted on, and runs in its own direction.")] = "plain"
+    verbatim: Annotated[bool, doc("It is a note that runs in its own direction, and not in that of the minutes.")] = (
+        False
+    )
+    is_repeat: Annotated[
+        bool, doc("It also stands in the list of decisions, so a renderer of the whole document leaves it out.")
+    ] = False
 
 
 class FactsBlock(msgspec.Struct, frozen=True, tag="facts"):
-    """Pairs of a label and its value."""
-
-    facts: list[tuple[str, str]]
+    facts: Annotated[list[tuple[str, str]], doc("Pairs of a label and its value.")]
 
 
 class TableColumn(msgspec.Struct, frozen=True):
-    """A cell runs in its own direction, unless the column has `sentences` in the language of the minutes."""
-
     label: str
-    numeric: bool = False
-    sentences: bool = False
+    numeric: Annotated[bool, doc("Its cells are figures.")] = False
+    sentences: Annotated[
+        bool, doc("Its cells are in the language of the minutes. Otherwise each runs in its own direction.")
+    ] = False
 
 
 class RowMark(msgspec.Struct, frozen=True):
-    """What came of the candidate in the `row` with this index, such as "Elected". A winner's row stands out."""
+    """What came of a candidate, such as "Elected"."""
 
-    row: int
+    row: Annotated[int, doc("The index of the candidate's row, from 0.")]
     text: str
-    is_winner: bool
+    is_winner: Annotated[bool, doc("A winner's row stands out.")]
 
 
 class TableBlock(msgspec.Struct, frozen=True, tag="table"):
-    """If there is a `total`, it is the last row. Rows that begin with a member are sorted by name."""
-
     columns: list[TableColumn]
-    rows: list[list[Cell]]
-    total: list[str] = []
+    rows: Annotated[
+        list[list[Cell]], doc("Each has a cell for each column. Rows that begin with a member are sorted by name.")
+    ]
+    total: Annotated[list[str], doc("The last row, unless it is empty.")] = []
     caption: str = ""
     marks: list[RowMark] = []
 
 
 class SignatureLine(msgspec.Struct, frozen=True):
-    role: str
+    role: Annotated[str, doc("The office in which the person signs.")]
     name: str = ""
 
 
 class SignatureBlock(msgspec.Struct, frozen=True, tag="signatures"):
-    """A line for the place and date, with the label `place`, and one for each signatory."""
+    """A line for the place and date, and one for each signatory."""
 
-    place: str
+    place: Annotated[str, doc("The label of the line for the place and date.")]
     lines: list[SignatureLine]
 
 
@@ -90,18 +88,15 @@ Block = HeadingBlock | TextBlock | FactsBlock | TableBlock | SignatureBlock
 
 
 class MinutesDocument(msgspec.Struct, frozen=True):
-    """The `body` ends with the signatures. A long one of the `annexes` begins a new page. `page` labels page numbers.
-
-    `date` is the day on which the vote ended or the meeting began, if it has.
-    """
+    """Minutes as blocks, for a program to render."""
 
     language: str
-    organisation: str
+    organisation: Annotated[str, doc("The name at the head of the minutes.")]
     title: str
-    page: str
-    body: list[Block]
-    annexes: list[list[Block]]
-    date: str = ""
+    page: Annotated[str, doc("The label of page numbers.")]
+    body: Annotated[list[Block], doc("It ends with the signatures.")]
+    annexes: Annotated[list[list[Block]], doc("The blocks of each. A long one begins a new page.")]
+    date: Annotated[str, doc("The day on which the vote ended or the meeting began, if it has.")] = ""
 
 
 def member_label(name: str | None, number: str | None, email: str | None) -> str:

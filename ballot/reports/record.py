@@ -29,15 +29,15 @@ from .basis import Basis, DecidingCount
 
 
 class BallotNotice(msgspec.Struct, frozen=True):
-    """A notice that the organiser put on the ballot in entry `index`."""
+    """A notice that the organiser put on the ballot."""
 
-    index: int
+    index: Annotated[int, doc("The entry of the log that records it.")]
     text: str
 
 
 class TakenBack(msgspec.Struct, frozen=True):
     reason: str
-    by: str
+    by: Annotated[str, doc("The id of the account that took the ruling back.")]
     at: datetime | None
 
 

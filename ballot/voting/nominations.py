@@ -8,6 +8,7 @@ from msgspec import UNSET, Meta, UnsetType
 from ..ledger.format.base64url import unb64
 from .contests.model import Details, Key, UnopposedRule
 from .definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
+from .descriptions import doc
 from .election.messages import PrivatePart
 
 MAX_STATEMENT = 10_000
@@ -19,13 +20,16 @@ class ContestLink(NamedTuple):
 
 
 class OpenPosition(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """An office or a body, as the call shows the contest with this `id`. In a meeting, that is one of this `vote`."""
+    """An office or a body, as the call shows it."""
 
     title: str
-    seats: Annotated[int, Meta(ge=1, le=MAX_OPTIONS)] = 1
+    seats: Annotated[int, Meta(ge=1, le=MAX_OPTIONS), doc("How many are to be filled.")] = 1
     details: Details = []
-    id: Key | UnsetType = UNSET
-    vote: Annotated[str, Meta(pattern="^[A-Za-z0-9_-]{21}[AQgw]$", max_length=22)] | UnsetType = UNSET
+    id: Annotated[Key | UnsetType, doc("That of its contest.")] = UNSET
+    vote: Annotated[
+        Annotated[str, Meta(pattern="^[A-Za-z0-9_-]{21}[AQgw]$", max_length=22)] | UnsetType,
+        doc("In a meeting, the id of the vote that has the contest."),
+    ] = UNSET
 
     def link(self, host: bytes) -> ContestLink | None:
         return ContestLink(unb64(self.vote) if self.vote else host, self.id) if self.id else None

@@ -6,23 +6,23 @@
 
 from colorsys import hls_to_rgb, rgb_to_hls
 from functools import lru_cache
-from typing import NamedTuple
+from typing import Annotated, NamedTuple
 
 import msgspec
+
+from .descriptions import doc
 
 MIN_CONTRAST = 4.5
 STEP = 0.005
 
 
 class Palette(msgspec.Struct, frozen=True):
-    """`accent` is for links and main buttons, `deep` for those under the pointer, `soft` is a background for ordinary
-    text, and `on_accent` is the text on a button.
-    """
+    """The colours of the pages."""
 
-    accent: str
-    deep: str
-    soft: str
-    on_accent: str
+    accent: Annotated[str, doc("For links and main buttons.")]
+    deep: Annotated[str, doc("For links and main buttons under the pointer.")]
+    soft: Annotated[str, doc("A background for ordinary text.")]
+    on_accent: Annotated[str, doc("The text on a button.")]
 
 
 class Theme(NamedTuple):

@@ -18,6 +18,7 @@ from .counting import METHODS
 from .definitions import document
 from .definitions.definition import Definition
 from .definitions.question import InvalidChoice, Question
+from .descriptions import doc
 from .scheme import is_named_vote
 from .write_in import check_texts
 
@@ -33,17 +34,17 @@ class PaperError(ValueError):
 
 
 class AnswerCount(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """So many `ballots` have this `answer`, written as in an online ballot. An empty one is blank."""
-
-    answer: Answer
-    ballots: Annotated[int, Meta(ge=1, le=MAX_PAPER_VOTERS)]
+    answer: Annotated[Answer, doc("Written as in an online ballot. An empty one is blank.")]
+    ballots: Annotated[int, Meta(ge=1, le=MAX_PAPER_VOTERS), doc("How many have this answer.")]
 
 
 class QuestionCount(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """A `spoilt` ballot counts as a blank one: for turnout and quorum, and for no option."""
-
     answers: list[AnswerCount]
-    spoilt: Annotated[int, Meta(ge=0, le=MAX_PAPER_VOTERS)]
+    spoilt: Annotated[
+        int,
+        Meta(ge=0, le=MAX_PAPER_VOTERS),
+        doc("How many are spoilt. They count as blank ones: for turnout and quorum, and for no option."),
+    ]
 
     @property
     def ballots(self) -> int:
@@ -51,14 +52,16 @@ class QuestionCount(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class PaperBatch(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """The ballots of these `voters`. `weight` is without its point, as in the tally. `questions` has an item for each
-    question, which is empty if the question is not for this group.
-    """
+    """The paper ballots of voters with one weight and group."""
 
-    voters: Annotated[list[VoterId], Meta(min_length=1)]
-    weight: Annotated[int, Meta(ge=1, le=document.MAX_INTEGER)]
-    group: str
-    questions: list[QuestionCount]
+    voters: Annotated[list[VoterId], Meta(min_length=1), doc("The ids of those who cast them.")]
+    weight: Annotated[
+        int, Meta(ge=1, le=document.MAX_INTEGER), doc("That of each ballot, without its point, as in the tally.")
+    ]
+    group: Annotated[str, doc("The voters' group. Empty for none.")]
+    questions: Annotated[
+        list[QuestionCount], doc("One for each question, which is empty if the question is not for this group.")
+    ]
 
     def voter_ids(self) -> list[bytes]:
         """`VoterId` has checked their spelling, which `unb64` would do again for every one of them."""

@@ -33,7 +33,7 @@ class LedgerEvent(msgspec.Struct, frozen=True, kw_only=True):
     index: Annotated[int, doc("Its place in the log, from 1.")]
     term: Annotated[int, doc("The Raft term of the leader that wrote it.")]
     time: Annotated[str, msgspec.Meta(extra_json_schema={"format": "date-time"})]
-    kind: str
+    kind: Annotated[str, doc("The event's name, such as `ElectionOpened`.")]
     meaning: Annotated[
         Meaning | UnsetType, doc("What happened, if it is recorded under the `kind` of another event.")
     ] = UNSET

@@ -4,6 +4,7 @@ from typing import Annotated
 
 import msgspec
 
+from .descriptions import doc
 from .election.messages import PrivatePart
 
 MAX_REMARKS = 20_000
@@ -17,24 +18,27 @@ ShortText = Annotated[str, msgspec.Meta(max_length=MAX_LINE)]
 
 class Signatory(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     name: ShortText
-    role: ShortText
+    role: Annotated[ShortText, doc("The office in which the person signs.")]
 
 
 class Remarks(PrivatePart, frozen=True, forbid_unknown_fields=True):
-    """`text` stands above the signatures. `notices` says which question a notice corrects, by its entry's index.
+    """What the committee adds to the minutes."""
 
-    For a meeting: `duly_convened` states that it was, `after` has what follows the result of a vote, and `belongs_to`
-    the item under which a vote from the floor stands. Both are keyed by the vote's id.
-    """
-
-    text: Paragraphs = ""
+    text: Annotated[Paragraphs, doc("It stands above the signatures.")] = ""
     signatories: Annotated[list[Signatory], msgspec.Meta(max_length=MAX_SIGNATORIES)] = msgspec.field(
         default_factory=list
     )
-    notices: dict[ShortText, Annotated[int, msgspec.Meta(ge=0, le=10_000)]] = msgspec.field(default_factory=dict)
-    duly_convened: bool = False
-    after: dict[ShortText, Paragraphs] = msgspec.field(default_factory=dict)
-    belongs_to: dict[ShortText, ShortText] = msgspec.field(default_factory=dict)
+    notices: Annotated[
+        dict[ShortText, Annotated[int, msgspec.Meta(ge=0, le=10_000)]],
+        doc("The question that a notice corrects, by the index of the notice's entry."),
+    ] = msgspec.field(default_factory=dict)
+    duly_convened: Annotated[bool, doc("The minutes state that the meeting was duly convened.")] = False
+    after: Annotated[
+        dict[ShortText, Paragraphs], doc("In a meeting, what follows the result of a vote, by the vote's id.")
+    ] = msgspec.field(default_factory=dict)
+    belongs_to: Annotated[
+        dict[ShortText, ShortText], doc("The item under which a vote from the floor stands, by the vote's id.")
+    ] = msgspec.field(default_factory=dict)
 
 
 NO_REMARKS = Remarks()

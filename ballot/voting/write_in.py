@@ -11,10 +11,11 @@ different versions of Unicode's tables cannot lead to different results.
 import unicodedata
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from typing import TypedDict
+from typing import Annotated, TypedDict
 
 from .definitions import document
 from .definitions.question import DefinitionError, InvalidChoice, Question
+from .descriptions import doc
 
 MOST_WRITE_INS = 10
 MOST_BYTES = 64
@@ -27,14 +28,14 @@ Marks = tuple[int | str, ...]
 
 class WrittenVotes(TypedDict):
     name: str
-    votes: int
+    votes: Annotated[int, doc("The sum of the weights of the ballots with this name.")]
 
 
 class WriteIns(TypedDict):
-    """The most frequent written names that are no candidate's, and the votes for all `more` of them."""
+    """The written names that are no candidate's."""
 
-    listed: list[WrittenVotes]
-    more: int
+    listed: Annotated[list[WrittenVotes], doc("The most frequent ones.")]
+    more: Annotated[int, doc("The votes for all the others.")]
 
 
 def normal_form(name: str) -> str:

@@ -63,7 +63,7 @@ class CallBody(Input, frozen=True):
         Meta(ge=0, le=MAX_SUPPORTERS),
         doc("How many other members a nomination needs. Whoever proposes it is one."),
     ] = 0
-    instructions: str = ""
+    instructions: Annotated[str, doc("What members read before they nominate.")] = ""
     version: Annotated[Version | None, doc("That of the call which this replaces. Refused if it has changed.")] = None
 
 

@@ -13,12 +13,13 @@ from ...ledger.format.members import Membership, membership_of
 from ...ledger.raft.quorum import has_majority
 from ...projections.elections import queries
 from ...voting.attestation import OPENING, confirmers
+from ..plumbing.fields import NodeNumber
 from ..plumbing.parse import B64, doc
 from ..services import KEPT, OpenedElection, Services
 
 
 class Confirmation(msgspec.Struct, frozen=True):
-    node: int
+    node: NodeNumber
     signature: Annotated[B64, doc("PSS(the node's RSA key, F(opening, election, eid)).")]
 
 

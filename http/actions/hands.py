@@ -49,9 +49,9 @@ class PileCount(Input, frozen=True):
 
 
 class TellerReport(msgspec.Struct, frozen=True):
-    teller: B64
+    teller: Annotated[B64, doc("The id of the teller's account.")]
     name: Annotated[str, doc("The teller's name for the minutes, or else the address.")]
-    counts: dict[str, PileCount]
+    counts: Annotated[dict[str, PileCount], doc("By the labels under which the teller sent them.")]
 
 
 class _SealedNotes:

@@ -69,7 +69,7 @@ class PlannedWithdrawal(Input, frozen=True):
 
     name: Words
     question: CandidateQuestion = None
-    undo: bool = False
+    undo: Annotated[bool, doc("The candidate stands again.")] = False
 
 
 class TrialBody(Input, frozen=True):
@@ -78,7 +78,7 @@ class TrialBody(Input, frozen=True):
     kind: Shown = "invitation"
     start: Annotated[bool, doc("Voting begins now.")] = False
     closes_at: Time | None = None
-    notice: Words | None = None
+    notice: Annotated[Words | None, doc("The notice for the ballot.")] = None
     withdrawal: PlannedWithdrawal | None = None
     reason: Annotated[Words, doc("Why the vote is cancelled or corrected.")] = ""
     reissue: Annotated[

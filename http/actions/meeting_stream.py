@@ -77,7 +77,7 @@ class OpeningEvent(msgspec.Struct, frozen=True):
     """All that a phone needs to verify a ballot."""
 
     id: B64
-    eid: B64
+    eid: Annotated[B64, doc("The hash of the vote's definition.")]
     definition: Annotated[B64, doc("The exact bytes whose hash is `eid`.")]
     opened_at: Annotated[int, doc("The index of the entry that opened it.")]
     opening: Annotated[ConfirmedOpening, doc("What `/api/ledger/openings/{eid}` answers.")]
@@ -90,38 +90,38 @@ class VoteEvent(msgspec.Struct, frozen=True):
     id: B64
     title: str
     status: StatusWord
-    entitled: int
+    entitled: Annotated[int, doc("How many may vote.")]
     began: Annotated[datetime | None, doc("When it was opened.")]
     ended: Annotated[datetime | None, doc("When it was closed.")]
     closes_at: datetime | None
-    keys_missing: int
-    outcome: list[QuestionOutcome] | None
+    keys_missing: Annotated[int, doc("How many keys the count is waiting for.")]
+    outcome: Annotated[list[QuestionOutcome] | None, doc("As in the results.")]
     counts: Annotated[list[dict[str, Any]] | None, doc("The `questions` of the results' `tally`.")]
-    at_opening: list[OtherVerdict | None] = []
-    annulled: str | None = None
+    at_opening: Annotated[list[OtherVerdict | None], doc("As in the results.")] = []
+    annulled: Annotated[str | None, doc("As in the results.")] = None
     corrected_at: Annotated[int, doc("The entry of its newest notice or withdrawal, or 0.")] = 0
     withdrawn: Annotated[
         list[tuple[int, int]], doc("The question's and the option's number of each who has withdrawn.")
     ] = []
-    decision: list[Decision] | None = None
+    decision: Annotated[list[Decision] | None, doc("As in the results.")] = None
     notices: list[BallotNotice] = []
     number: Annotated[int, doc("Its place among the meeting's opened votes, from 1.")] = 0
-    basis: list[Basis] = []
-    rounds: list[list[RoundSummary]] = []
+    basis: Annotated[list[Basis], doc("As in the results.")] = []
+    rounds: Annotated[list[list[RoundSummary]], doc("As in the results.")] = []
     rulings: list[RulingView] = []
     show_of_hands: Annotated[bool, doc("It is closed, and those who are ticked off have yet to raise their hands.")] = (
         False
     )
     poll: PollFacts = PollFacts()
-    amended: bool = False
+    amended: Annotated[bool, doc("As in the results.")] = False
     repeats: Annotated[B64 | None, doc("The annulled or cancelled vote that this one repeats.")] = None
     motion: Annotated[str, doc("For an amendment, the title of its motion.")] = ""
     after_restore: AfterRestore | None = None
     unopposed: list[UnopposedResult] = []
-    vacant_seats: list[int] = []
+    vacant_seats: Annotated[list[int], doc("As in the results.")] = []
     ballots: Annotated[BallotTotals | None, doc("As in the results' `tally`.")] = None
-    unapplied_amendment: bool | None = None
-    undone_amendment: bool = False
+    unapplied_amendment: Annotated[bool | None, doc("As in the results.")] = None
+    undone_amendment: Annotated[bool, doc("As in the results.")] = False
 
 
 class PresenceEvent(Presence, frozen=True):

@@ -45,7 +45,7 @@ class PaperBody(ProfileBody, frozen=True):
 
 
 class VerdictBody(Input, frozen=True):
-    accept: bool
+    accept: Annotated[bool, doc("False rejects the nomination.")]
     version: Annotated[Version, doc("That of the nomination as it was read.")]
     reason: Annotated[str, doc("For the nominee. A rejection needs one, and so does `waive_support`.")] = ""
     waive_support: Annotated[bool, doc("Accepts it with too few supporters.")] = False

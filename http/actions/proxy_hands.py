@@ -8,7 +8,7 @@ from ...projections.meetings import attendance
 from ...projections.roll import paper, proxies
 from ...projections.roll.electors import own_electors
 from ...voting.weight import as_number, joined
-from ..plumbing.fields import MemberNumber
+from ..plumbing.fields import MemberGroup, MemberNumber, MemberWeight
 from ..plumbing.parse import B64, doc
 from ..services import Services
 from ..signin.permissions import known_election, seen_election
@@ -23,8 +23,8 @@ class ProxyHand(msgspec.Struct, frozen=True):
     number: MemberNumber
     name: str | None
     email: Annotated[str | None, doc("Only if nothing else names the member.")]
-    weight: int | float
-    group: str
+    weight: MemberWeight
+    group: MemberGroup
 
 
 class ProxyHandList(msgspec.Struct, frozen=True):

@@ -66,7 +66,7 @@ class CorrectionDraft(Struct, frozen=True):
     """What a correction starts from. Nominees are listed like other candidates, and those who withdrew are not."""
 
     contests: list[DraftContest]
-    one_office: bool
+    one_office: Annotated[bool, doc("Nobody wins two of its questions.")]
     basis: Annotated[str, doc("It stands for the roll, the withdrawals and the late statements.")]
     converted: Annotated[
         bool,

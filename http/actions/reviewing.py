@@ -1,6 +1,7 @@
 """Shows what the rules of a draft or of a correction will do. Nothing is recorded."""
 
 import asyncio
+from typing import Annotated
 
 from falcon.asgi import Request
 from msgspec import UNSET, UnsetType
@@ -15,7 +16,7 @@ from ...voting.drafts.nominee_lines import unnamed_nominees, with_nominee_lines
 from ...voting.drafts.requests import DraftBody, DraftChange
 from ...voting.drafts.review import Review, review_of
 from ...voting.redrafting.copies import new_draft
-from ..plumbing.parse import Input
+from ..plumbing.parse import Input, doc
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import own_election
@@ -27,14 +28,14 @@ class ReviewBody(Input, frozen=True):
     """Changes that are not saved yet."""
 
     contests: Contests | UnsetType = UNSET
-    one_office: bool | UnsetType = UNSET
+    one_office: Annotated[bool | UnsetType, doc("Nobody wins two of its questions.")] = UNSET
 
 
 class UnsavedBallot(Input, frozen=True):
     """The contests of an election that is not drafted yet."""
 
     contests: Contests
-    one_office: bool = False
+    one_office: Annotated[bool, doc("Nobody wins two of its questions.")] = False
     language: Language = "en"
 
 

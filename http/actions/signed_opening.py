@@ -25,7 +25,7 @@ WAITS_S = 3600
 
 
 class PreparedOpening(msgspec.Struct, frozen=True):
-    definition: B64
+    definition: Annotated[B64, doc("The exact bytes of the definition that would open.")]
     digests: Annotated[
         B64,
         doc(

@@ -33,10 +33,10 @@ ONCE_AN_HOUR = Limit(1, 3600)
 
 
 class WithdrawBody(Input, frozen=True):
-    """One of the two: the address, or `user` from the list of those invited."""
+    """Give one of the two fields."""
 
     email: str | None = None
-    user: B64 | None = None
+    user: Annotated[B64 | None, doc("From the list of those invited.")] = None
 
 
 class InvitedView(msgspec.Struct, frozen=True):

@@ -165,8 +165,8 @@ class Refused(Exception):
 class Problem(msgspec.Struct, frozen=True, omit_defaults=True):
     """The body of every answer that is an error."""
 
-    type: str
-    title: str
+    type: Annotated[str, doc("`about:blank#`, followed by the `refusal`.")]
+    title: Annotated[str, doc("What this `refusal` means in general.")]
     status: Annotated[int, doc("The HTTP status.")]
     detail: Annotated[str, doc("What went wrong, for people. Its wording may change.")]
     refusal: Annotated[str, doc("A stable name, for programs to match on.")]

@@ -22,19 +22,19 @@ MAX_ANNOUNCED = 512
 
 
 class InclusionProof(msgspec.Struct, frozen=True):
-    """Proves that entry `index` is in the tree of `size` entries."""
+    """Proves that an entry is in the log's tree."""
 
-    index: int
-    size: int
+    index: Annotated[int, doc("The entry, from 1.")]
+    size: Annotated[int, doc("How many entries the tree has.")]
     proof: Annotated[list[B64], doc("The hashes, from the leaf to the root.")]
 
 
 class ConsistencyProof(msgspec.Struct, frozen=True):
-    """Proves that the tree of `new` entries begins with the tree of `old` (RFC 9162, section 2.1.4)."""
+    """Proves that a newer tree begins with an older one (RFC 9162, section 2.1.4)."""
 
-    old: int
-    new: int
-    proof: list[B64]
+    old: Annotated[int, doc("How many entries the older tree has.")]
+    new: Annotated[int, doc("How many entries the newer tree has.")]
+    proof: Annotated[list[B64], doc("The hashes of the consistency path.")]
     members: Annotated[
         int,
         doc("The newest entry with a list of members in that tree. If it is new to you, ask `/api/ledger/members`."),

@@ -15,7 +15,7 @@ REFUSALS = "MeetingAdjourned MeetingNotBegun MeetingEnded NotOnRoll"
 
 
 class PresentBody(Input, frozen=True):
-    present: bool
+    present: Annotated[bool, doc("False records a departure.")]
 
 
 class OwnPresenceBody(PresentBody, frozen=True):

@@ -15,7 +15,9 @@ from ..services import Routes
 
 
 class GivenCode(Input, frozen=True):
-    voter: Annotated[B64, msgspec.Meta(extra_json_schema={"pattern": b64_pattern(VOTER_BYTES)})]
+    voter: Annotated[
+        B64, msgspec.Meta(extra_json_schema={"pattern": b64_pattern(VOTER_BYTES)}), doc("The member's id on the roll.")
+    ]
     key: Annotated[B64, doc("The public key of the voter's new code.")]
 
     def __post_init__(self) -> None:

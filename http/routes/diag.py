@@ -17,6 +17,7 @@ from ...ledger.members.overview import STATUS_TIMEOUT_S, member_summaries
 from ...ledger.members.status import FAULT_WORDS, Fault, MemberSummary, RaftRole
 from ...projections.elections import queries
 from ..plumbing.describe import Media, Operation, Who, route
+from ..plumbing.fields import NodeNumber, RaftTerm
 from ..plumbing.limits import hold
 from ..plumbing.parse import Input, doc
 from ..plumbing.problems import Refused
@@ -30,58 +31,56 @@ MOST_LOCKS = 1000
 
 
 class Health(msgspec.Struct, frozen=True):
-    status: str
-    node: int
+    status: Annotated[str, doc("Always `ok`.")]
+    node: NodeNumber
     role: RaftRole
     leader: Annotated[int, doc("Its number, or 0 if none is known.")]
-    term: int
+    term: RaftTerm
     commit: Annotated[int, doc("The newest entry that this node knows to be committed.")]
     applied: Annotated[int, doc("The newest entry that its tables reflect.")]
     member: Annotated[bool, doc("False on a node that was removed or is not added yet.")]
 
 
 class NodeView(msgspec.Struct, frozen=True):
-    node: int
-    issuer: str
-    mutex: dict[str, Any]
-    position: int
+    node: NodeNumber
+    issuer: Annotated[str, doc("The issuer that access tokens name.")]
+    mutex: Annotated[dict[str, Any], doc("Whether this worker's locks in Redis are `enabled`, and `failing`.")]
+    position: Annotated[int, doc("The newest entry that this worker knows the tables to reflect.")]
     ledger: Annotated[dict[str, Any], doc("What the ledger process says of itself.")]
 
 
 class ClusterView(msgspec.Struct, frozen=True):
     """What this node knows of the others."""
 
-    node: int
-    leader: int
-    term: int
+    node: NodeNumber
+    leader: Annotated[int, doc("Its number, or 0 if none is known.")]
+    term: RaftTerm
     voters: Annotated[list[int], doc("The nodes that count towards a majority.")]
     learners: Annotated[list[int], doc("The nodes that only copy the log.")]
-    connected: list[int]
+    connected: Annotated[list[int], doc("The nodes to which this one has a connection.")]
     match: Annotated[dict[str, int], doc("How far each node has the log. Filled only on the leader.")]
     cluster_version: Annotated[int, doc("The lowest of the members' `versions`. Newer features are refused.")]
-    versions: dict[str, int]
+    versions: Annotated[dict[str, int], doc("The cluster version that each node supports, by its number.")]
     faults: Annotated[dict[str, Fault], doc("The voters on which the cluster cannot rely now.")]
     members: list[MemberSummary]
 
 
 class ClusterEvent(msgspec.Struct, frozen=True):
-    node: int
+    node: NodeNumber
     role: RaftRole
     leader: Annotated[int, doc("Its number, or 0 if none is known.")]
-    term: int
-    voters: list[int]
-    learners: list[int]
-    connected: list[int]
+    term: RaftTerm
+    voters: Annotated[list[int], doc("The nodes that count towards a majority.")]
+    learners: Annotated[list[int], doc("The nodes that only copy the log.")]
+    connected: Annotated[list[int], doc("The nodes to which this one has a connection.")]
 
 
 class LockView(msgspec.Struct, frozen=True):
-    """A lock in Redis: its purpose, the node that holds it, and when it ends at the latest. Never whose it is, or for
-    which ballot.
-    """
+    """A lock in Redis. It never says whose it is, or for which ballot."""
 
-    kind: str
-    node: int
-    left_ms: int
+    kind: Annotated[str, doc("Its purpose.")]
+    node: Annotated[int, doc("The number of the node that holds it.")]
+    left_ms: Annotated[int, doc("Milliseconds until it ends at the latest.")]
 
 
 class Locks(msgspec.Struct, frozen=True):
@@ -90,13 +89,13 @@ class Locks(msgspec.Struct, frozen=True):
         bool, doc("Redis does not answer this worker, or did not a moment ago, so it works without locks.")
     ]
     held: list[LockView]
-    filled: float
+    filled: Annotated[float, doc("How much of its memory Redis uses, from 0 to 1.")]
 
 
 class ClockView(msgspec.Struct, frozen=True):
-    now_us: int
-    correction_us: int
-    synchronised: bool
+    now_us: Annotated[int, doc("The node's time, in microseconds since 1970.")]
+    correction_us: Annotated[int, doc("What the node adds to its own clock, in microseconds.")]
+    synchronised: Annotated[bool, doc("The node's time is known to be close to the cluster's.")]
     offsets: Annotated[
         dict[str, list[int]], doc("At the leader, for each other node: [offset, round trip] in microseconds.")
     ]
@@ -233,7 +232,7 @@ class DrillBody(Input, frozen=True):
 
 class DrillList(msgspec.Struct, frozen=True):
     enabled: bool
-    drills: list[str]
+    drills: Annotated[list[str], doc("Their names.")]
 
 
 class Drills(Routes):
@@ -255,9 +254,9 @@ class Drills(Routes):
 
 
 class DiagnosticRoute(msgspec.Struct, frozen=True):
-    method: str
+    method: Annotated[str, doc("The HTTP method.")]
     path: str
-    who: Who
+    who: Annotated[Who, doc("Who may call it.")]
     summary: str
 
 

@@ -143,7 +143,7 @@ class Witnesses(Routes):
 
 
 class ExportSize(msgspec.Struct, frozen=True):
-    entries: int
+    entries: Annotated[int, doc("How many the export has.")]
     bytes: Annotated[int, doc("An estimate.")]
 
 

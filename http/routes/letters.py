@@ -25,7 +25,7 @@ from ..services import Routes
 
 
 class MailDelay(msgspec.Struct, frozen=True):
-    delayed: bool
+    delayed: Annotated[bool, doc("The mail provider takes no mail from this server now.")]
 
 
 class Letters(Routes):

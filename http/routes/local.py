@@ -22,23 +22,23 @@ HOSTS = ("127.0.0.1", "localhost", "::1")
 
 
 class Making(msgspec.Struct, frozen=True):
-    """The sample election is being made: the present step, and how much is done."""
+    """The sample election is being made."""
 
-    doing: str
-    done: int
-    total: int
+    doing: Annotated[str, doc("The present step.")]
+    done: Annotated[int, doc("How much of the `total` is done.")]
+    total: Annotated[int, doc("What `done` will be at the end.")]
 
 
 class LocalView(msgspec.Struct, frozen=True):
     sample: Annotated[B64 | None, doc("An election that has a result.")]
     making: Making | None
     first_organiser: Annotated[bool, doc("Whether the link that `ballot up` printed still works.")]
-    mailbox: bool
-    nodes: list[str]
+    mailbox: Annotated[bool, doc("Whether `/mail/` shows the cluster's mail.")]
+    nodes: Annotated[list[str], doc("Their URLs.")]
 
 
 class FirstOrganiser(Input, frozen=True):
-    token: Text
+    token: Annotated[Text, doc("From the link that `ballot up` printed.")]
     email: Text
 
 

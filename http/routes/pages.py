@@ -6,12 +6,13 @@ import msgspec
 
 from ...projections.elections import queries
 from ..plumbing.describe import route
+from ..plumbing.fields import NodeNumber
 from ..plumbing.parse import doc
 from ..services import Routes
 
 
 class NodeAddress(msgspec.Struct, frozen=True):
-    number: int
+    number: NodeNumber
     url: str
 
 

@@ -53,9 +53,7 @@ class HandBody(Input, frozen=True):
 
 
 class HandsView(msgspec.Struct, frozen=True):
-    """The answers that were noted, by the id of their member."""
-
-    answers: dict[str, Answer]
+    answers: Annotated[dict[str, Answer], doc("The answers that were noted, by the id of their member.")]
 
 
 class TellerCountBody(Input, frozen=True):
@@ -69,7 +67,7 @@ class TellerReports(msgspec.Struct, frozen=True):
 
 
 class WithoutPhoneView(msgspec.Struct, frozen=True):
-    members: list[B64]
+    members: Annotated[list[B64], doc("Their ids.")]
     holders: Annotated[dict[str, B64], doc("The id of the holder, by that of each represented member.")] = {}
 
 

@@ -24,9 +24,7 @@ class PlanBody(Input, frozen=True):
 
 
 class PlanView(msgspec.Struct, frozen=True):
-    """The times that have not come yet."""
-
-    times: list[datetime]
+    times: Annotated[list[datetime], doc("The times that have not come yet.")]
 
 
 class Reminders(Routes):

@@ -39,11 +39,14 @@ Words = Annotated[Text, matching(r"^[^\x00]*$", "a text without NUL")]
 class VoterChange(Input, frozen=True):
     """Fields that are left out do not change. An empty text removes a field."""
 
-    number: Text | UnsetType = UNSET
+    number: Annotated[Text | UnsetType, doc("The membership number on the organiser's list.")] = UNSET
     name: Text | UnsetType = UNSET
     email: Text | UnsetType = UNSET
-    weight: Annotated[float, msgspec.Meta(gt=0, lt=2**32)] | UnsetType = UNSET
-    group: Text | UnsetType = UNSET
+    weight: Annotated[
+        Annotated[float, msgspec.Meta(gt=0, lt=2**32)] | UnsetType,
+        doc("How many votes the member's ballot counts for."),
+    ] = UNSET
+    group: Annotated[Text | UnsetType, doc("The member's group on the roll.")] = UNSET
     version: Annotated[Version | None, doc("That of the voter as read. Refused if it has changed since.")] = None
 
     def of(self, voter: bytes) -> RowChange:
@@ -64,15 +67,17 @@ class AddedVoter(RollVoter, frozen=True):
 
 class RollChanges(Input, frozen=True):
     version: Annotated[Version | None, doc("That of the roll as read. Refused if it has changed since.")] = None
-    remove: Annotated[list[VoterId], msgspec.Meta(max_length=MAX_CHANGES)] = msgspec.field(default_factory=list)
+    remove: Annotated[
+        list[VoterId], msgspec.Meta(max_length=MAX_CHANGES), doc("The ids of those who leave the roll.")
+    ] = msgspec.field(default_factory=list)
     change: Annotated[list[ListedChange], msgspec.Meta(max_length=MAX_CHANGES)] = msgspec.field(default_factory=list)
     add: Annotated[list[AddedVoter], msgspec.Meta(max_length=MAX_CHANGES)] = msgspec.field(default_factory=list)
 
 
 class ChangesAnswer(msgspec.Struct, frozen=True):
-    removed: int
-    changed: int
-    added: int
+    removed: Annotated[int, doc("A number of voters.")]
+    changed: Annotated[int, doc("A number of voters.")]
+    added: Annotated[int, doc("A number of voters.")]
     roll_size: int
     version: Annotated[int, doc("That of the roll afterwards.")]
 

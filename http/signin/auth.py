@@ -8,7 +8,7 @@ from falcon.asgi import Request, Response
 from ...mail.address import normal_address
 from ...mail.letter import Language, choose_language
 from ..plumbing.describe import route
-from ..plumbing.fields import AccessToken, DeviceToken, MailedChallenge, SignInElection, TokenLifetime
+from ..plumbing.fields import AccessToken, DeviceToken, MailedChallenge, SignInElection, TokenLifetime, TokenType
 from ..plumbing.parse import B64, Input, Text, doc, matching
 from ..services import Routes, Services
 from .accounts import Accounts, Asking, User
@@ -84,7 +84,7 @@ class Challenge(msgspec.Struct, frozen=True, omit_defaults=True):
 class TokenSet(msgspec.Struct, frozen=True, omit_defaults=True):
     access_token: AccessToken
     refresh_token: Annotated[str, doc("It gets new tokens at `/api/auth/refresh`, once. Voting needs it too.")]
-    token_type: str
+    token_type: TokenType
     expires_in: TokenLifetime
     user: User
     device: DeviceToken
@@ -96,7 +96,7 @@ class Device(msgspec.Struct, frozen=True):
 
 
 class JwkSet(msgspec.Struct, frozen=True):
-    keys: list[dict[str, str]]
+    keys: Annotated[list[dict[str, str]], doc("The public keys that verify access tokens (RFC 7517).")]
 
 
 def language_of(req: Request) -> Language:

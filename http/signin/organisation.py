@@ -50,23 +50,19 @@ class Beginning(Input, frozen=True):
 
 
 class Begun(msgspec.Struct, frozen=True):
-    """Keep `ticket`, and send the browser to `url`."""
-
-    url: str
-    ticket: B64
+    url: Annotated[str, doc("Send the browser there.")]
+    ticket: Annotated[B64, doc("Keep it until the browser returns.")]
 
 
 class Returned(Input, frozen=True):
-    """The ticket, and what the provider added to the address of the page. After PasswordNeeded, send the same again
-    with the `password`.
-    """
-
-    ticket: B64
-    state: Text
-    code: Annotated[str, msgspec.Meta(max_length=8192)] = ""
-    iss: Text = ""
-    error: Text = ""
-    password: Text = ""
+    ticket: Annotated[B64, doc("From the answer that began the sign-in.")]
+    state: Annotated[Text, doc("As the provider added it to the address of the page.")]
+    code: Annotated[str, msgspec.Meta(max_length=8192), doc("As the provider added it to the address of the page.")] = (
+        ""
+    )
+    iss: Annotated[Text, doc("As the provider added it to the address of the page.")] = ""
+    error: Annotated[Text, doc("As the provider added it to the address of the page.")] = ""
+    password: Annotated[Text, doc("After PasswordNeeded, send the same request again with this.")] = ""
 
 
 class _Ticket(msgspec.Struct, frozen=True, array_like=True):

@@ -11,7 +11,7 @@ from falcon.asgi import Request
 from ...ledger.format.frame import u64
 from ..actions.personal_links import require_link_owner
 from ..plumbing.describe import route
-from ..plumbing.fields import AccessToken, TokenLifetime
+from ..plumbing.fields import AccessToken, TokenLifetime, TokenType
 from ..plumbing.parse import B64, Input, Text, doc
 from .auth import AccountRoutes
 
@@ -20,14 +20,14 @@ class PersonalLink(Input, frozen=True):
     """The two parts of the link's fragment, `#ELECTION/link=SECRET`."""
 
     election: B64
-    secret: Text
+    secret: Annotated[Text, doc("What follows `link=`.")]
 
 
 class LinkLogin(msgspec.Struct, frozen=True):
     """There is no refresh token. Sign in again to renew the login, and send the secret wherever one is needed."""
 
     access_token: AccessToken
-    token_type: str
+    token_type: TokenType
     expires_in: TokenLifetime
     voter: Annotated[B64, doc("The member's id on the roll.")]
     email: str

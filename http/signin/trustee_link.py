@@ -8,7 +8,7 @@ from falcon.asgi import Request
 
 from ...projections.elections.trustee_links import TrusteeLink, trustee_links
 from ..plumbing.describe import route
-from ..plumbing.fields import AccessToken, TokenLifetime
+from ..plumbing.fields import AccessToken, TokenLifetime, TokenType
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
 from .auth import AccountRoutes
@@ -19,7 +19,7 @@ class TrusteeLogin(msgspec.Struct, frozen=True):
     """There is no refresh token: sign in again to renew the login."""
 
     access_token: AccessToken
-    token_type: str
+    token_type: TokenType
     expires_in: TokenLifetime
     user: Annotated[B64, doc("The id of the trustee's account.")]
     email: str

@@ -31,9 +31,10 @@ class PersonSearch(Input, frozen=True):
 
 
 class ErasureWaits(msgspec.Struct, frozen=True):
-    """An election keeps its records `until` then. Nothing is erased before, and it need not be asked for again."""
-
-    until: datetime | None
+    until: Annotated[
+        datetime | None,
+        doc("An election keeps its records until then. Nothing is erased before, and it need not be asked for again."),
+    ]
 
 
 class Erasure(AccountRoutes):

@@ -19,7 +19,7 @@ from ...voting.codes import login_of_key, sign_in_message
 from ...voting.cryptography.ed25519 import is_signed
 from ...voting.drafts.documents import decode_draft
 from ..plumbing.describe import route
-from ..plumbing.fields import AccessToken, TokenLifetime
+from ..plumbing.fields import AccessToken, RollMember, TokenLifetime, TokenType
 from ..plumbing.parse import B64, Input, Nothing, doc
 from ..plumbing.problems import Refused
 from .auth import AccountRoutes
@@ -36,13 +36,13 @@ class CodeChallenge(msgspec.Struct, frozen=True):
 class SignedChallenge(Input, frozen=True):
     key: Annotated[B64, msgspec.Meta(description="the voter's public key")]
     challenge: Annotated[B64, doc("From `/api/auth/voting-code/challenge`.")]
-    signature: B64
+    signature: Annotated[B64, doc("Of the challenge, by the key that the voting code yields.")]
     election: Annotated[B64 | None, doc("The one that the voter wants to vote in. A typed code names none.")] = None
 
 
 class PlaceView(msgspec.Struct, frozen=True):
     election: B64
-    voter: B64
+    voter: RollMember
     used: Annotated[bool, doc("The voter has begun to vote, and can still finish that vote and see the result.")]
 
 
@@ -50,7 +50,7 @@ class CodeLogin(msgspec.Struct, frozen=True):
     """There is no refresh token: sign in again."""
 
     access_token: AccessToken
-    token_type: str
+    token_type: TokenType
     expires_in: TokenLifetime
     places: Annotated[list[PlaceView], doc("Where the key is on a roll, the newest first.")]
 

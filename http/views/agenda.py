@@ -50,7 +50,7 @@ class AgendaView(msgspec.Struct, frozen=True):
 
 
 class ElectedOfficers(msgspec.Struct, frozen=True):
-    position: str
+    position: Annotated[str, doc("The name of the office or body.")]
     names: list[str]
 
 
@@ -66,17 +66,15 @@ class DebateEvent(msgspec.Struct, frozen=True):
 
 
 class NotesView(msgspec.Struct, frozen=True):
-    """The notes for the minutes, by the id of their item or vote."""
-
-    notes: dict[str, str]
+    notes: Annotated[dict[str, str], doc("The notes for the minutes, by the id of their item or vote.")]
 
 
 class ExclusionView(msgspec.Struct, frozen=True):
-    """This `member` may not take part in this `vote`. The `reason` is empty once it is erased."""
+    """A member who may not take part in one vote."""
 
-    vote: B64
+    vote: Annotated[B64, doc("The vote's id.")]
     member: MemberView
-    reason: str
+    reason: Annotated[str, doc("Empty once it is erased.")]
 
 
 class ExclusionList(msgspec.Struct, frozen=True):

@@ -1,5 +1,7 @@
 """How the API shows what the annulment of a vote would record on other rounds."""
 
+from typing import Annotated
+
 import msgspec
 
 from ...projections.db.rows import Connection
@@ -9,19 +11,19 @@ from ...voting import tables as t
 from ...voting.leader.leading_rounds import Family
 from ...voting.rulings import ruling_of
 from ...voting.seating.decision_types import RulingKind
-from ..plumbing.parse import B64
+from ..plumbing.parse import B64, doc
 from ..signin.permissions import own_election
 
 
 class LastingDeparture(msgspec.Struct, frozen=True):
-    """A ruling as it would be recorded on the earlier round `election`, with that round's question and spelling."""
+    """A ruling as it would be recorded on an earlier round."""
 
-    election: B64
-    question: int
+    election: Annotated[B64, doc("The id of that round.")]
+    question: Annotated[int, doc("Its number in that round, from 0.")]
     kind: RulingKind
-    candidates: list[str]
-    chosen: list[str]
-    new_vote: bool
+    candidates: Annotated[list[str], doc("Their names, as that round spells them.")]
+    chosen: Annotated[list[str], doc("For a tie, those who come first.")]
+    new_vote: Annotated[bool, doc("The seat that fell vacant waits for a further round.")]
     reason: str
 
 

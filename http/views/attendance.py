@@ -12,15 +12,15 @@ from ...projections.meetings import agenda, attendance, meetings
 from ...voting.definitions.moment import to_time
 from ...voting.election.addresses import NOBODY
 from ...voting.meetings.attendance import Period, periods
-from ..plumbing.fields import MemberNumber
+from ..plumbing.fields import MemberNumber, RollMember
 from ..plumbing.parse import B64, doc
 from ..services import Services
 from ..signin.permissions import own_meeting
 
 
 class MarkedView(msgspec.Struct, frozen=True):
-    voter: B64
-    present: bool
+    voter: RollMember
+    present: Annotated[bool, doc("The member is at the meeting.")]
     index: Annotated[int, doc("The entry from which it counts: for every vote whose `opened_at` is later.")]
 
 
@@ -31,7 +31,7 @@ class AttendeeView(msgspec.Struct, frozen=True):
     number: MemberNumber
     name: str | None
     email: str | None
-    present: bool
+    present: Annotated[bool, doc("The member is there now.")]
     since: Annotated[datetime | None, doc("When the member last arrived or left.")]
     holder: Annotated[B64 | None, doc("Who holds the member's proxy, which does not count while she is present.")]
 

@@ -42,7 +42,7 @@ class ActView(msgspec.Struct, frozen=True):
             "`NominationRejected` and `NominationErased`. Tidying up adds `Concluded`, `Archived` and `Unarchived`."
         ),
     ]
-    count: int
+    count: Annotated[int, doc("How many entries they are.")]
     by: PersonView
     api_key: Annotated[str | None, doc("The name of the key that a script used.")]
 

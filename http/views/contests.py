@@ -17,7 +17,7 @@ class ContestList(msgspec.Struct, frozen=True):
     """It can be changed and sent as an amendment of the draft."""
 
     contests: Annotated[list[DraftContest], doc("Their candidates include the accepted nominees.")]
-    version: int
+    version: Annotated[int, doc("It counts the draft's changes. An amendment or an opening can name it.")]
 
 
 async def contest_list(services: Services, user: bytes, election: bytes) -> ContestList:

@@ -27,6 +27,7 @@ from ..plumbing.fields import (
     DefinitionHash,
     IssuedCount,
     PaperCount,
+    ProxyLimit,
     PublishedCount,
     Replacement,
     RollSize,
@@ -56,10 +57,10 @@ class StatusView(msgspec.Struct, frozen=True):
     fingerprint: WayFingerprint
     organised_by: OrganisedBy
     contact: Contact
-    proxies: int
+    proxies: ProxyLimit
     eid: DefinitionHash
     count_waits: CountWaits
-    counts_at: datetime | None
+    counts_at: Annotated[datetime | None, doc("A count that waits begins then; if null, when an organiser starts it.")]
     count_waits_for: WaitReason | None
     replaced_by: Replacement = None
     after_restore: AfterRestore | None = None

@@ -91,10 +91,10 @@ StatusWord = Literal["draft", "frozen", "scheduled", "open", "closed", "publishe
 
 
 class OrdersView(msgspec.Struct, frozen=True):
-    """What the next order follows: the newest one, or 0 and zeros."""
+    """What the next order follows."""
 
-    number: int
-    hash: B64
+    number: Annotated[int, doc("That of the newest order, or 0.")]
+    hash: Annotated[B64, doc("That of the newest order, or zeros.")]
 
 
 class ElectionView(msgspec.Struct, frozen=True):

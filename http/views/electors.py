@@ -14,7 +14,7 @@ from ...voting.anonymity import AnonymitySet, Ballots, Cause, anonymity_sets
 from ...voting.election.addresses import NOBODY
 from ...voting.franchise import CROWD, Franchise
 from ...voting.weight import as_number
-from ..plumbing.fields import MemberNumber
+from ..plumbing.fields import MemberGroup, MemberNumber, MemberWeight
 from ..plumbing.parse import B64, b64_pattern, doc, matching
 
 
@@ -24,9 +24,9 @@ class ElectorView(msgspec.Struct, frozen=True):
     id: Annotated[B64, doc("What requests name as `voter`.")]
     number: MemberNumber
     name: str | None
-    weight: int | float
-    group: str
-    credential_issued: bool
+    weight: MemberWeight
+    group: MemberGroup
+    credential_issued: Annotated[bool, doc("The member has voted, or begun to.")]
     alike: Annotated[int, doc("Among how many people the vote hides, if all who still can vote online do.")]
     key: Annotated[B64 | None, doc("The key of the code that must sign; for a proxy, the holder's.")]
     as_proxy: Annotated[bool, doc("The user holds this member's proxy.")]

@@ -40,13 +40,13 @@ from ..signin.permissions import known_election, own_election
 
 
 class FoundPerson(msgspec.Struct, frozen=True):
-    """Erasing this `id` takes these `names` and `emails`, and with `account` the account too."""
+    """What is erased with this `id`."""
 
     id: B64
     names: list[str]
     emails: list[str]
     shared_emails: Annotated[list[str], doc("Another member or an account uses them too, and keeps them.")]
-    account: bool
+    account: Annotated[bool, doc("The person's account is erased too.")]
 
 
 class FoundPeople(msgspec.Struct, frozen=True):

@@ -15,24 +15,26 @@ METRICS_CLOSED = "the metrics are closed until this host has seen that its proxy
 
 
 class HostProblem(msgspec.Struct, frozen=True):
-    """`what`: alarm, backup, certificate, clock, copy, disk, fork, hosts, mail, node, servers, settings, site or
-    upgrade. `detail` has the remedy.
-    """
-
-    what: str
-    detail: str
+    what: Annotated[
+        str,
+        doc(
+            "One of alarm, backup, certificate, clock, copy, disk, fork, hosts, mail, node, servers, settings, site "
+            "and upgrade."
+        ),
+    ]
+    detail: Annotated[str, doc("What is wrong, with the remedy.")]
 
 
 class HostView(msgspec.Struct, frozen=True):
-    """How it was `at` that time. Sizes are bytes."""
+    """How the host was when it last looked."""
 
     at: datetime
-    ready: bool
-    disk_free: int
-    disk_size: int
+    ready: Annotated[bool, doc("The node was ready for requests.")]
+    disk_free: Annotated[int, doc("In bytes.")]
+    disk_size: Annotated[int, doc("In bytes.")]
     certificate_until: Annotated[datetime | None, doc("Null behind the operator's own proxy.")]
-    backup_at: datetime | None
-    backups: int
+    backup_at: Annotated[datetime | None, doc("The time of the newest backup.")]
+    backups: Annotated[int, doc("How many there are.")]
     backup_folder: str
     problems: list[HostProblem]
     copy_to: Annotated[str, doc("Where backups are copied, if anywhere.")] = ""

@@ -24,7 +24,7 @@ from ..services import Services
 
 
 class EntryView(msgspec.Struct, frozen=True):
-    index: int
+    index: Annotated[int, doc("Its place in the log, from 1.")]
     header: EntryHeader
     public: EntryPayload
 
@@ -52,10 +52,8 @@ class Entries(msgspec.Struct, frozen=True):
 
 
 class Digest(msgspec.Struct, frozen=True):
-    """The digest of the public tables at entry `index`, in hex."""
-
-    index: int
-    digest: str
+    index: Annotated[int, doc("The newest entry that the tables reflect.")]
+    digest: Annotated[str, doc("That of the public tables, in hex.")]
 
 
 def _views(entries: Sequence[queries.LogEntry]) -> list[EntryView]:

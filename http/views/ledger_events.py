@@ -37,7 +37,7 @@ class ProvenEvent(LedgerEvent, frozen=True, kw_only=True):
     public: EntryPayload
     size: Annotated[int, doc("How many entries the `checkpoint` covers.")]
     proof: Annotated[list[B64], doc("The hashes that lead from the header to the root in the signed `checkpoint`.")]
-    checkpoint: str
+    checkpoint: Annotated[str, doc("A signed note with the size and the root of the log.")]
 
 
 class Selection(msgspec.Struct, frozen=True):

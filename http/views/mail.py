@@ -34,7 +34,7 @@ State = Literal["queued", "sending", "sent", "deferred", "bounced", "unknown"]
 class MailCount(msgspec.Struct, frozen=True):
     kind: Kind
     state: State
-    count: int
+    count: Annotated[int, doc("How many mails of this kind are in this state.")]
 
 
 class MailView(msgspec.Struct, frozen=True):
@@ -46,8 +46,8 @@ class MailView(msgspec.Struct, frozen=True):
     email: str | None
     kind: Kind
     state: Annotated[State, doc("With `unknown`, it may have been sent or not, and is not sent again unasked.")]
-    reason: str
-    attempt: int
+    reason: Annotated[str, doc("Why it was not delivered, if that is known.")]
+    attempt: Annotated[int, doc("The number of the latest attempt to send it.")]
     blame: Annotated[Blame | None, doc("For a returned mail, what the status code in `reason` points at.")] = None
 
 

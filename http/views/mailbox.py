@@ -7,23 +7,23 @@ from email import message_from_bytes, policy
 from functools import lru_cache
 from itertools import islice
 from pathlib import Path
+from typing import Annotated
 
 import msgspec
 
 from ...mail.message import plain_text
+from ..plumbing.parse import doc
 from ..plumbing.problems import Refused
 
 MAILS_SHOWN = 50
 
 
 class Mail(msgspec.Struct, frozen=True):
-    """`at` is when it was written, `date` its header of that name."""
-
     to: str
     subject: str
-    at: datetime
+    at: Annotated[datetime, doc("When it was written.")]
     text: str
-    date: str
+    date: Annotated[str, doc("Its header `Date`.")]
 
 
 class Mailbox(msgspec.Struct, frozen=True):

@@ -65,7 +65,9 @@ class VoteTitle(msgspec.Struct, frozen=True):
 class MeetingView(MeetingStatus, frozen=True):
     """A meeting with its votes."""
 
-    quorum: int | str | None
+    quorum: Annotated[
+        int | str | None, doc("How many members must be present: a number, or a share of all, like `1/4`.")
+    ]
     quorum_by: QuorumBy
     presence: Presence
     present: Annotated[

@@ -13,6 +13,7 @@ from ...projections.roll import proxies
 from ...projections.roll.electors import own_electors
 from ...voting.definitions.attachment import Attachment
 from ...voting.life_cycle import CANCELLED, OPEN
+from ..plumbing.fields import QuestionNumber
 from ..plumbing.parse import B64, doc
 from ..services import Services
 from ..signin.permissions import meeting_row, seen_election
@@ -21,18 +22,18 @@ MotionState = Literal["waiting", "open", "held"]
 
 
 class MotionView(msgspec.Struct, frozen=True):
-    """The `question` with this number in the `vote`, whose `title`, `description` and `attachments` belong to it."""
+    """A motion, with the `title`, `description` and `attachments` of its vote."""
 
     id: Annotated[B64, doc("It stays the same through rewording, repeats and further rounds.")]
-    vote: B64
-    question: int
+    vote: Annotated[B64, doc("The vote's id.")]
+    question: QuestionNumber
     state: MotionState
     title: str
     description: str
     text: str
-    full_text: str
-    options: list[str]
-    groups: list[str]
+    full_text: Annotated[str, doc("The wording that is voted on, a paragraph a line.")]
+    options: Annotated[list[str], doc("The words for the answers, beginning with yes and no.")]
+    groups: Annotated[list[str], doc("Only voters of these groups may answer. None means all.")]
     attachments: list[Attachment]
     wording: Annotated[B64, doc("The hash of its words, which an answer names.")]
     excluded: Annotated[list[B64], doc("Who may not take part. A member sees only herself and her possible holders.")]

@@ -56,29 +56,29 @@ class CallView(msgspec.Struct, frozen=True):
     positions: Annotated[list[OpenPosition], doc("By their numbers. One that was removed keeps its place.")]
     order: Annotated[list[int], doc("The numbers of the positions that are to be filled, in the order of the ballot.")]
     supporters: Annotated[int, doc("How many a nomination needs.")]
-    unopposed: UnopposedRule
-    instructions: str
-    version: int
+    unopposed: Annotated[UnopposedRule, doc("What happens if there are seats for all nominees.")]
+    instructions: Annotated[str, doc("What members read before they nominate.")]
+    version: Annotated[int, doc("A change of the call can name it.")]
     replaced_by: Annotated[B64 | None, doc("The corrected election that took the place of this one.")] = None
     concluded: Annotated[bool, doc("The election needed no vote, and has ended with its result.")] = False
 
 
 class NominationView(msgspec.Struct, frozen=True):
-    """Until the nominee consents, `name` is what a proposer typed, and only the committee sees it."""
-
     id: B64
-    position: int
+    position: Annotated[int, doc("Its number in the call's `positions`, from 0.")]
     state: State
-    name: str
-    statement: str
-    photo: str
-    details: dict[str, str]
+    name: Annotated[
+        str, doc("Until the nominee consents, it is what a proposer typed, and only the committee sees it.")
+    ]
+    statement: Annotated[str, doc("What the nominee says to the voters.")]
+    photo: Annotated[str, doc("A data URL, or empty.")]
+    details: Annotated[dict[str, str], doc("The answers to the position's details.")]
     supporter_count: Annotated[int | None, doc("Only for the nominee and the committee.")]
     reason: Annotated[str, doc("Why it was rejected, or its support waived. For the nominee and the committee.")]
     listed: Annotated[bool, doc("The nominee shows it to all members before it is accepted.")]
-    on_paper: bool
+    on_paper: Annotated[bool, doc("The committee entered it from a paper form.")]
     version: Annotated[int, doc("It changes with the texts, and is 0 without any. A decision names it.")]
-    own: bool = False
+    own: Annotated[bool, doc("The member who asks is the nominee.")] = False
     supported: Annotated[bool, doc("By the member who asks.")] = False
     member: Annotated[MemberView | None, doc("For the committee: the nominee, if found on the roll.")] = None
     supporters: Annotated[list[MemberView] | None, doc("For the committee.")] = None

@@ -10,34 +10,35 @@ from ..plumbing.parse import B64, doc
 
 
 class Obstacle(msgspec.Struct, frozen=True, omit_defaults=True):
-    """`detail`, `cause`, `values` and `field` are as in a problem document."""
+    """Why a vote cannot open."""
 
-    vote: B64
+    vote: Annotated[B64, doc("The vote's id.")]
     refusal: Annotated[str, doc("The name under which the opening would be refused.")]
-    detail: str
-    cause: str = ""
-    values: CauseValues = {}
-    field: str = ""
+    detail: Annotated[str, doc("As in a problem document.")]
+    cause: Annotated[str, doc("As in a problem document.")] = ""
+    values: Annotated[CauseValues, doc("As in a problem document.")] = {}
+    field: Annotated[str, doc("As in a problem document.")] = ""
 
 
 class BusinessWarningView(msgspec.Struct, frozen=True, omit_defaults=True):
-    """What the chair should know before a vote. Later versions may add codes.
+    """What the chair should know before a vote."""
 
-    `no_quorum`: the meeting's quorum is missing now. `lot`: an election leaves ties to the lot. `office_open`: its
-    result would wait for the office in the earlier `vote`. `obstacle`: it cannot open. `partial_repeat`: a further
-    round would leave out an office that waits for another, whereas annulling the vote repeats all of it.
-    `amendment_undone`: the motion was reworded for the amendment in `vote`, which was annulled and no longer stands.
-    `amendment_waiting`: the amendment in `vote` is not decided yet. `motion_held`: this amends the motion in `vote`,
-    which was put already.
-
-    Three count `members` who rely on a holder. `directed_uncast`: they answered this vote, and their ballots are not
-    cast. `holder_excluded` and `holder_absent`: they would have no vote, because their holder has none.
-    """
-
-    code: WarningCode
-    vote: B64 | None = None
+    code: Annotated[
+        WarningCode,
+        doc(
+            "Later versions may add codes. `no_quorum`: the meeting's quorum is missing now. `lot`: an election "
+            "leaves ties to the lot. `office_open`: its result would wait for the office in the earlier `vote`. "
+            "`obstacle`: it cannot open. `partial_repeat`: a further round would leave out an office that waits for "
+            "another, whereas annulling the vote repeats all of it. `amendment_undone`: the motion was reworded for "
+            "the amendment in `vote`, which was annulled and no longer stands. `amendment_waiting`: the amendment in "
+            "`vote` is not decided yet. `motion_held`: this amends the motion in `vote`, which was put already. "
+            "`directed_uncast`: `members` answered this vote, and their ballots are not cast. `holder_excluded` and "
+            "`holder_absent`: `members` would have no vote, because their holder has none."
+        ),
+    ]
+    vote: Annotated[B64 | None, doc("The id of the other vote that the `code` speaks of.")] = None
     obstacle: Obstacle | None = None
-    members: int | None = None
+    members: Annotated[int | None, doc("How many who rely on a holder are affected.")] = None
 
 
 class BusinessEntryView(msgspec.Struct, frozen=True):
@@ -52,12 +53,12 @@ class BusinessEntryView(msgspec.Struct, frozen=True):
 
 
 class VacancyView(msgspec.Struct, frozen=True):
-    """These `seats` need new candidates. Unopposed positions are numbered after the questions of their `vote`."""
+    """Seats that need new candidates."""
 
-    item: B64
-    vote: B64
-    question: int
-    seats: int
+    item: Annotated[B64, doc("The id of the agenda's item.")]
+    vote: Annotated[B64, doc("The id of the vote that left them open.")]
+    question: Annotated[int, doc("Its number, from 0. Unopposed positions are numbered after the questions.")]
+    seats: Annotated[int, doc("How many they are.")]
 
 
 class OpenBusinessView(msgspec.Struct, frozen=True):

@@ -9,7 +9,7 @@ from ...projections.meetings.meetings import State
 from ...voting.drafts.settings import CountWaits, SignInWay
 from ...voting.election.count_gate import WaitReason
 from ...voting.election.interruptions import AfterRestore
-from ..plumbing.fields import CodeFileKey, DefinitionHash, Replacement, WayFingerprint
+from ..plumbing.fields import CodeFileKey, DefinitionHash, EntryIndex, ProxyLimit, Replacement, WayFingerprint
 from ..plumbing.parse import doc
 from .election_status import StatusView
 from .elections import StatusWord
@@ -20,10 +20,10 @@ _DATE_CHANGES = ("started_early", "deadline_moved", "back_to_draft")
 
 
 class DateChange(msgspec.Struct, frozen=True):
-    """A correction that changed when ballots are taken, and its entry."""
+    """A correction that changed when ballots are taken."""
 
-    kind: str
-    index: int
+    kind: Annotated[str, doc("`started_early`, `deadline_moved` or `back_to_draft`.")]
+    index: EntryIndex
 
 
 class ElectionSignIn(msgspec.Struct, frozen=True):
@@ -35,11 +35,11 @@ class ElectionSignIn(msgspec.Struct, frozen=True):
     way: SignInWay
     organiser_key: CodeFileKey
     fingerprint: WayFingerprint
-    proxies: int
+    proxies: ProxyLimit
     opens_at: datetime | None
     closes_at: datetime | None
     count_waits: CountWaits
-    counts_at: datetime | None
+    counts_at: Annotated[datetime | None, doc("A count that waits begins then; if null, when an organiser starts it.")]
     count_waits_for: WaitReason | None
     date_changes: Annotated[list[DateChange], doc("With these, a voter can check a receipt without a login.")]
     after_restore: AfterRestore | None = None

@@ -16,7 +16,7 @@ from ...voting.life_cycle import OPEN, UNCOUNTED
 from ...voting.paper import PaperBatch, decode_paper, paper_digest
 from ...voting.tables import ids_in
 from ...voting.weight import as_number, in_units, joined
-from ..plumbing.fields import MemberNumber
+from ..plumbing.fields import MemberGroup, MemberNumber, MemberWeight
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
 from ..services import Services
@@ -24,15 +24,15 @@ from ..signin.permissions import counted_election
 
 
 class PaperVoterView(msgspec.Struct, frozen=True):
-    """A member who is ticked off, or could be. A teller gets the `email` only if nothing else names the member."""
+    """A member who is ticked off, or could be."""
 
     id: B64
     number: MemberNumber
     name: str | None
-    email: str | None
-    weight: int | float
+    email: Annotated[str | None, doc("A teller gets it only if nothing else names the member.")]
+    weight: MemberWeight
     units: Annotated[int, doc("The weight without its point, as a batch states it.")]
-    group: str
+    group: MemberGroup
     slip: Annotated[bool, doc("In a meeting: the member voted on a paper slip, and not by hand.")] = False
 
 
@@ -45,7 +45,7 @@ class EnteredView(msgspec.Struct, frozen=True):
 
     batches: list[PaperBatch]
     digest: Annotated[B64, doc("What a confirmation names.")]
-    by: B64
+    by: Annotated[B64, doc("The id of the account that entered them.")]
     at: datetime | None
     current: Annotated[bool, doc("False if a tick has changed since. Then they must be entered again.")]
     final: Annotated[bool, doc("They count, and need no confirming any more.")]

@@ -14,6 +14,7 @@ from ...voting.definitions.language import Language
 from ...voting.definitions.moment import to_time
 from ...voting.directions import Choice, as_instructions
 from ...voting.election.corrections import MOST_LETTERS
+from ..plumbing.fields import MemberNumber, RollMember
 from ..plumbing.parse import B64, doc
 from ..services import Services
 from .members import MemberView, member_views
@@ -23,14 +24,14 @@ class ProxyTerms(msgspec.Struct, frozen=True):
     """What a signature covers."""
 
     election: B64
-    voter: B64
+    voter: RollMember
     holder: Annotated[B64 | None, doc("Null in an offer.")]
-    turn: int
+    turn: Annotated[int, doc("How often this member has given or taken back a proxy. It prevents a replay.")]
     signer: Annotated[B64 | None, doc("The key that must sign, if any.")]
 
 
 class AnswerView(msgspec.Struct, frozen=True):
-    motion: B64
+    motion: Annotated[B64, doc("The `id` of one of the meeting's motions.")]
     wording: Annotated[B64, doc("The hash of the motion as the member saw it.")]
     answer: Choice
     subject: Annotated[str, doc("The beginning of its question.")]
@@ -73,7 +74,7 @@ class OfferedMember(msgspec.Struct, frozen=True):
     """Neither of the two is shown the other's `id`."""
 
     id: B64 | None
-    number: str | None
+    number: MemberNumber
     name: str | None
     email: str | None
 

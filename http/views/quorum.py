@@ -25,17 +25,17 @@ from ..signin.permissions import own_election
 
 
 class QuorumView(msgspec.Struct, frozen=True):
-    """The quorum of a question, in voters or in their votes."""
+    """The quorum of a question."""
 
     question: QuestionNumber
-    by: Literal["heads", "weight"]
+    by: Annotated[Literal["heads", "weight"], doc("Whether the figures count voters or their votes.")]
     roll: Annotated[int | float, doc("What all who may answer it have together.")]
-    needed: int | float
+    needed: Annotated[int | float, doc("How many must take part.")]
     reached: Annotated[
         int | float,
         doc("Nobody knows whose the ballots are, so while some are unfinished, this is the least that is sure."),
     ]
-    missing: int | float
+    missing: Annotated[int | float, doc("How many more must do so.")]
 
 
 class QuorumList(msgspec.Struct, frozen=True):

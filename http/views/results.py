@@ -38,7 +38,7 @@ from ...voting.scheme import is_named_vote
 from ...voting.seating.decision import Decision
 from ...voting.tally import valid_ballots
 from ...voting.weight import as_number, joined
-from ..plumbing.fields import CastCount, IssuedCount, PaperCount, PublishedCount, RollSize
+from ..plumbing.fields import CastCount, IssuedCount, NodeNumber, PaperCount, PublishedCount, RollSize
 from ..plumbing.parse import doc
 from ..services import Services
 from .elections import StatusWord
@@ -46,7 +46,7 @@ from .secrecy import SecrecyWarning, warning_views
 
 
 class AttestationView(msgspec.Struct, frozen=True):
-    node: int
+    node: NodeNumber
     agrees: Annotated[bool, doc("The node's own count is the published one.")]
 
 
@@ -81,12 +81,9 @@ class PaperResult(msgspec.Struct, frozen=True):
 
 
 class StatementView(ResultStatement, frozen=True):
-    """One thing that is said about a result. `text` is the message `key` with its `values`, and any `more` sentences.
+    """One thing that is said about a result, also in words."""
 
-    `round` is the round of voting whose count it describes, or 0 if it describes the decision as a whole.
-    """
-
-    text: str
+    text: Annotated[str, doc("The message `key` with its `values`, and any `more` sentences.")]
 
 
 class ResultsView(ResultRecord, msgspec.Struct, frozen=True, kw_only=True):

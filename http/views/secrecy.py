@@ -22,13 +22,13 @@ from ..signin.permissions import known_election, own_election
 
 
 class SecrecyWarning(msgspec.Struct, frozen=True):
-    """So many `ballots` of one weight and group hide only among each other, and fewer than five `people` cast them."""
+    """Ballots of one weight and group that hide only among each other."""
 
-    cause: Cause
-    ballots: int
-    people: int
-    weight: int | float
-    group: str
+    cause: Annotated[Cause, doc("Why they are so few.")]
+    ballots: Annotated[int, doc("How many they are.")]
+    people: Annotated[int, doc("How many cast them. It is below five.")]
+    weight: Annotated[int | float, doc("That of each ballot.")]
+    group: Annotated[str, doc("The voters' group. Empty for none.")]
     reason: Annotated[str, doc("The cause, in English.")]
     remedy: Annotated[str, doc("What the organiser can do, in English.")]
 

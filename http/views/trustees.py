@@ -50,11 +50,11 @@ def trustee_view(trustee: TrusteeRow, viewer: bytes | None) -> TrusteeView:
 
 
 class KeysEvent(msgspec.Struct, frozen=True):
-    """After the ballots are published: how many trustees' keys are `needed`, `released` and `missing`."""
+    """The trustees' keys, after the ballots are published."""
 
-    needed: int
-    released: int
-    missing: int
+    needed: Annotated[int, doc("How many the count takes.")]
+    released: Annotated[int, doc("How many are released.")]
+    missing: Annotated[int, doc("How many the count is waiting for.")]
 
     @classmethod
     def of(cls, row: queries.ElectionRow, draft: ElectionDraft, trustees: Sequence[TrusteeRow]) -> Self:

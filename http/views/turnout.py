@@ -18,10 +18,8 @@ KEPT = 256
 
 
 class Point(msgspec.Struct, frozen=True):
-    """How many ballots were recorded until `at`."""
-
     at: datetime | None
-    cast: int
+    cast: Annotated[int, doc("How many ballots were recorded until `at`.")]
 
 
 class TurnoutView(msgspec.Struct, frozen=True):

@@ -12,7 +12,7 @@ from ...projections.roll.erased import erased_among
 from ...projections.roll.roll_views import START, Former, RollRow, Wanted
 from ...voting.election.addresses import NOBODY, ListedAddress
 from ...voting.weight import as_number, joined
-from ..plumbing.fields import MemberNumber, NextCursor
+from ..plumbing.fields import MemberGroup, MemberNumber, MemberWeight, NextCursor
 from ..plumbing.parse import B64, doc
 from ..services import Services
 from ..signin.permissions import own_election
@@ -33,8 +33,8 @@ class VoterView(msgspec.Struct, frozen=True):
     number: MemberNumber
     name: str | None
     email: str | None
-    weight: int | float
-    group: str
+    weight: MemberWeight
+    group: MemberGroup
     key: Annotated[B64 | None, doc("The public key of the voter's code.")]
     status: Annotated[
         Status,

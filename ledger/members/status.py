@@ -79,19 +79,16 @@ class NodeCondition(msgspec.Struct, frozen=True):
 
 
 class MemberSummary(msgspec.Struct, frozen=True):
-    """What a node says of itself. The role and the positions are null if it does not answer.
+    """What a node says of itself. The role and the positions are null if it does not answer."""
 
-    `scrubbed_at` is the time of its last clean scrub. `advice` describes the `fault` and its remedy, in English.
-    """
-
-    node: int
-    voter: bool
+    node: Annotated[int, msgspec.Meta(description="The node's number.")]
+    voter: Annotated[bool, msgspec.Meta(description="It counts towards a majority.")]
     role: RaftRole | None
-    applied: int | None
-    commit: int | None
-    scrubbed_at: datetime | None
+    applied: Annotated[int | None, msgspec.Meta(description="The newest entry that its tables reflect.")]
+    commit: Annotated[int | None, msgspec.Meta(description="The newest entry that it knows to be committed.")]
+    scrubbed_at: Annotated[datetime | None, msgspec.Meta(description="The time of its last clean scrub.")]
     fault: Fault | None
-    advice: str
+    advice: Annotated[str, msgspec.Meta(description="The `fault` and its remedy, in English.")]
 
 
 def fault_of(status: object) -> Fault | None:

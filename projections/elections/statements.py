@@ -1,6 +1,7 @@
 """The statements that were added to an election after its opening."""
 
 from collections.abc import Sequence
+from typing import Annotated
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -8,16 +9,15 @@ from msgspec.structs import replace
 from ...ledger.format.entry import decode_map
 from ...voting.definitions.definition import MAX_ABOUT
 from ...voting.definitions.question import About, Question
+from ...voting.descriptions import doc
 from ..db.rows import Connection
 from . import queries
 from .corrections import CorrectionRow
 
 
 class LateStatement(Struct, frozen=True):
-    """Of the candidate `option` in `question`, both from 0."""
-
-    question: int
-    option: int
+    question: Annotated[int, doc("Its number on the ballot, from 0.")]
+    option: Annotated[int, doc("The candidate's number in that question, from 0.")]
     text: str
 
 

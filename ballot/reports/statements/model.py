@@ -1,10 +1,12 @@
 """What a statement is made of. It belongs to no language until `..wording` renders it."""
 
 from collections.abc import Iterable
-from typing import Literal
+from typing import Annotated, Literal
 
 import msgspec
 from msgspec.structs import replace
+
+from ...voting.descriptions import doc
 
 StatementRole = Literal["verdict", "reason", "warning", "figure"]
 StatementTopic = Literal[
@@ -31,53 +33,48 @@ StatementTopic = Literal[
 
 
 class Phrase(msgspec.Struct, frozen=True, tag="phrase"):
-    """A message with its values. A value that is a string was written by a user, and must not be translated."""
+    """A message with its values."""
 
-    key: str
-    values: "dict[str, Value]" = {}
+    key: Annotated[str, doc("The message's name in the catalogues.")]
+    values: Annotated[
+        "dict[str, Value]", doc("By placeholder. A string was written by a user, and must not be translated.")
+    ] = {}
 
 
 class Enumeration(msgspec.Struct, frozen=True, tag="list"):
-    """Without a `separator`, the items are joined as in "Ada, Bo and Cy"."""
-
-    items: "list[Value]"
-    separator: str = ""
+    items: Annotated["list[Value]", doc("The values that are listed.")]
+    separator: Annotated[str, doc('Without one, the items are joined as in "Ada, Bo and Cy".')] = ""
 
 
 class Percentage(msgspec.Struct, frozen=True, tag="percent"):
-    """It is already rounded, to as many decimals as it takes to tell it from the majority needed."""
-
-    percent: float
+    percent: Annotated[
+        float, doc("It is already rounded, to as many decimals as it takes to tell it from the majority needed.")
+    ]
 
 
 class RequiredShare(msgspec.Struct, frozen=True, tag="share"):
-    """A share as the rules state it, such as ">=2/3"."""
-
-    rule: str
+    rule: Annotated[str, doc("A share as the rules state it, such as `>=2/3`.")]
 
 
 class RuleList(msgspec.Struct, frozen=True, tag="rules"):
-    """Rules of a question, each as "name: value"."""
-
-    rules: list[str]
-    in_meeting: bool
+    rules: Annotated[list[str], doc("Rules of a question, each as `name: value`.")]
+    in_meeting: Annotated[bool, doc("They belong to a vote of a meeting, whose roll has those present.")]
 
 
 Value = str | int | float | Phrase | Enumeration | Percentage | RequiredShare | RuleList
 
 
 class ResultStatement(msgspec.Struct, frozen=True):
-    """One thing that is said about a result: the message `key` with its `values`, and perhaps `more` sentences.
-
-    `round` is the round of voting whose count it describes, or 0 if it describes the decision as a whole.
-    """
+    """One thing that is said about a result."""
 
     role: StatementRole
-    topic: StatementTopic
-    key: str
-    values: dict[str, Value]
-    more: list[Phrase]
-    round: int
+    topic: Annotated[StatementTopic, doc("What it is about, so that a page can place it.")]
+    key: Annotated[str, doc("The message's name in the catalogues.")]
+    values: Annotated[dict[str, Value], doc("The message's values, by placeholder.")]
+    more: Annotated[list[Phrase], doc("Sentences that follow it.")]
+    round: Annotated[
+        int, doc("The round of voting whose count it describes, or 0 if it describes the decision as a whole.")
+    ]
 
 
 def phrase(key: str, /, **values: Value) -> Phrase:

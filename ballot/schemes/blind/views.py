@@ -33,7 +33,7 @@ class BoardLine(msgspec.Struct, frozen=True):
 
 class Chunk(msgspec.Struct, frozen=True):
     index: EntryIndex
-    ballots: int
+    ballots: Annotated[int, doc("How many it publishes.")]
 
 
 class BoardView(msgspec.Struct, frozen=True):

@@ -33,18 +33,16 @@ class MixTrusteeView(msgspec.Struct, frozen=True):
     number: Annotated[int | None, doc("From 1. Null until an attempt lists the trustee.")]
     name: str
     own: Annotated[bool, doc("It is the user who asks.")]
-    enrolment: B64 | None
-    deal: B64 | None
-    confirmation: B64 | None
-    lost: bool
+    enrolment: Annotated[B64 | None, doc("As the trustee sent it. Null until then.")]
+    deal: Annotated[B64 | None, doc("As the trustee sent it. Null until then.")]
+    confirmation: Annotated[B64 | None, doc("As the trustee sent it. Null until then.")]
+    lost: Annotated[bool, doc("The trustee's key is recorded as lost.")]
     turn: Annotated[Turn | None, doc("What this trustee can do now.")]
 
 
 class ComplaintView(msgspec.Struct, frozen=True):
-    """The names of the trustee who got a wrong share, and of its dealer."""
-
-    trustee: str
-    dealer: str
+    trustee: Annotated[str, doc("The name of the trustee who got a wrong share.")]
+    dealer: Annotated[str, doc("The name of the trustee who dealt it.")]
 
 
 class MixStepView(msgspec.Struct, frozen=True):
@@ -67,7 +65,7 @@ class MixnetView(msgspec.Struct, frozen=True):
     complaint: Annotated[ComplaintView | None, doc("It ended the attempt before this one.")]
     trustees: list[MixTrusteeView]
     ballots: Annotated[list[int], doc("The number in each class, from the close on.")]
-    input: B64 | None
+    input: Annotated[B64 | None, doc("The hash of the ballots that are mixed. Null until the count begins.")]
     previous: Annotated[B64 | None, doc("What the next step must name.")]
     steps: list[MixStepView]
 

@@ -8,6 +8,7 @@ from typing import Annotated, NamedTuple
 
 import msgspec
 
+from ...http.plumbing.fields import MemberNumber
 from ...http.plumbing.parse import B64, doc
 from ...http.plumbing.problems import Refused
 from ...http.services import Services
@@ -31,10 +32,10 @@ class NamedMember(msgspec.Struct, frozen=True):
     """All is null for a member who was erased, and where only the code file has names."""
 
     id: Annotated[B64 | None, doc("Only the committee gets it.")]
-    number: str | None
+    number: MemberNumber
     name: str | None
     email: Annotated[str | None, doc("Only if the member has neither a name nor a number.")]
-    erased: bool | msgspec.UnsetType = msgspec.UNSET
+    erased: Annotated[bool | msgspec.UnsetType, doc("There only if the member's details were erased.")] = msgspec.UNSET
 
 
 class NamedVote(msgspec.Struct, frozen=True):
@@ -46,7 +47,7 @@ class NamedVote(msgspec.Struct, frozen=True):
         doc("One for each question. Null if it was not for this member, or if the ballot is invalid."),
     ]
     offline: Annotated[bool, doc("The committee entered it, from a ballot paper or a raised hand.")]
-    weight: int | float | None
+    weight: Annotated[int | float | None, doc("How many votes the ballot counts for.")]
     holder: Annotated[NamedMember | None, doc("Who cast it by proxy.")]
 
 

@@ -5,12 +5,13 @@ election it says which rule would be met or missed.
 """
 
 from collections.abc import Mapping
-from typing import Literal
+from typing import Annotated, Literal
 
 import msgspec
 
 from ..definitions.definition import Definition
 from ..definitions.question import Question
+from ..descriptions import doc
 from ..franchise import Franchise
 from .condition_counts import base_of, count_condition, counts_in, spare_votes
 from .conditions import (
@@ -30,14 +31,19 @@ Verdict = Literal["carried", "not_carried", "no_quorum", "quorum", "no_majority"
 
 
 class OtherVerdict(msgspec.Struct, frozen=True):
-    """What the verdict would be with the `voters` who were on the `roll` at the opening, or were the `members` when the
-    meeting began. `quorum`: it would be reached. `majority`: a candidate who lacks it would have it. `no_majority`:
-    the votes that elected somebody would be too few.
-    """
+    """What the verdict would be with those who could vote at the beginning."""
 
-    verdict: Verdict
-    of: Literal["roll", "members"]
-    voters: int
+    verdict: Annotated[
+        Verdict,
+        doc(
+            "With `quorum`, that would be reached. With `majority`, a candidate who lacks it would have it. With "
+            "`no_majority`, the votes that elected somebody would be too few."
+        ),
+    ]
+    of: Annotated[
+        Literal["roll", "members"], doc("The `roll` at the opening, or the `members` when the meeting began.")
+    ]
+    voters: Annotated[int, doc("How many they were.")]
 
 
 def depends_on_roll(definition: Definition) -> bool:

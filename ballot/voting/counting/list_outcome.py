@@ -33,9 +33,9 @@ class ClaimOutcome(msgspec.Struct, frozen=True):
 
 class ListOutcome(msgspec.Struct, frozen=True):
     option: Annotated[int, doc("The list's number.")]
-    votes: int | float
-    percent: float | None
-    seats: int
+    votes: Annotated[int | float, doc("Those that count for the list.")]
+    percent: Annotated[float | None, doc("Its share of all lists' votes, to one decimal. Null if there are none.")]
+    seats: Annotated[int, doc("How many it won.")]
     admitted: Annotated[bool, doc("It has votes, and reached any threshold.")]
     claims: Annotated[list[ClaimOutcome], doc("Those that won, and then the first that did not.")]
 

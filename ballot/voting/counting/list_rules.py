@@ -10,11 +10,12 @@
 
 from collections import Counter
 from collections.abc import Set
-from typing import cast
+from typing import Annotated, cast
 
 import msgspec
 
 from ..definitions.question import DefinitionError, Question, rule_error
+from ..descriptions import doc
 from .apportionment import FORMULAS, Formula
 from .conditions import Share, read_share
 from .seat_rules import read_rule
@@ -28,7 +29,7 @@ _REQUIRED_WORDS: dict[str, tuple[str, ...]] = {"formula": FORMULAS, "exhausted":
 
 class CandidateList(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     name: str
-    candidates: list[str]
+    candidates: Annotated[list[str], doc("In the list's order. Names in a question, and ids in a contest.")]
 
 
 def lists_of(question: Question) -> list[CandidateList]:

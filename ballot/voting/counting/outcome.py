@@ -49,15 +49,15 @@ Fate = Literal["elected", "out", ""]
 class OptionLine(msgspec.Struct, frozen=True):
     """What an option has in a round."""
 
-    option: int
+    option: Annotated[int, doc("Its number, from 0.")]
     votes: Annotated[Votes | str, doc("As in the tally.")]
     percent: Annotated[float | None, doc("Their share of the round's `whole`.")]
     fate: Annotated[Fate, doc("`elected` from the round of its election on, `out` in the round after which it leaves.")]
 
 
 class RoundOutcome(msgspec.Struct, frozen=True):
-    round: int
-    unit: Unit
+    round: Annotated[int, doc("The round of the count, from 1.")]
+    unit: Annotated[Unit, doc("What its figures count.")]
     whole: Annotated[
         Votes, doc("The most that one option could have, in the `unit`. If votes can be heaped, all that were given.")
     ]
@@ -65,7 +65,7 @@ class RoundOutcome(msgspec.Struct, frozen=True):
 
 
 class Tie(msgspec.Struct, frozen=True):
-    round: int
+    round: Annotated[int, doc("The round of the count, from 1.")]
     options: Annotated[list[int], doc("Those that were equal.")]
     chosen: Annotated[list[int], doc("Those whom the tie-break picked.")]
     broken_by: Annotated[
@@ -79,60 +79,54 @@ class WrittenName(msgspec.Struct, frozen=True):
     """A name that cannot be elected, because it is no candidate's."""
 
     name: str
-    votes: Votes
+    votes: Annotated[Votes, doc("Those that it got.")]
     most: Annotated[bool, doc("No candidate has as many votes.")]
 
 
 class Quorum(msgspec.Struct, frozen=True):
-    """So many were `needed` to take part, and so many did: voters, or their votes."""
-
-    by: QuorumBy
-    needed: Votes
-    reached: Votes
+    by: Annotated[QuorumBy, doc("Whether the figures count voters or their votes.")]
+    needed: Annotated[Votes, doc("How many had to take part.")]
+    reached: Annotated[Votes, doc("How many did.")]
 
 
 class Participation(msgspec.Struct, frozen=True):
-    """So many `voters` have a valid ballot, of those `entitled` to answer."""
-
-    voters: int
-    entitled: int
+    voters: Annotated[int, doc("How many have a valid ballot.")]
+    entitled: Annotated[int, doc("How many could answer the question.")]
 
 
 class PaperShare(msgspec.Struct, frozen=True):
     """The paper ballots or hands, which rest on the committee's word."""
 
-    ballots: int
-    votes: Votes
+    ballots: Annotated[int, doc("How many they are.")]
+    votes: Annotated[Votes, doc("The sum of their weights.")]
     spoilt: Annotated[int, doc("They are among the blank votes.")]
     could_change: Annotated[bool, doc("False only if the outcome is the same whatever they say, and without them.")]
 
 
 class HeadCount(msgspec.Struct, frozen=True):
-    """So many voters said `yes` and `no`, and so many were `needed` to say yes."""
+    """A motion's figures if each voter counts once."""
 
-    yes: int
-    no: int
-    needed: int
+    yes: Annotated[int, doc("How many said yes.")]
+    no: Annotated[int, doc("How many said no.")]
+    needed: Annotated[int, doc("How many had to say yes.")]
 
 
 class ConditionOutcome(msgspec.Struct, frozen=True):
     """A condition as the rules state it, with its figures."""
 
-    needs: str | int
-    of: str
-    by: str
-    group: str
+    needs: Annotated[str | int, doc("A number of votes, or a share such as `>=2/3`.")]
+    of: Annotated[str, doc("The base of that share, as in the rule `of`.")]
+    by: Annotated[str, doc("`weight`, or `heads` if each voter counts once.")]
+    group: Annotated[str, doc("The group whose ballots count. Empty for all.")]
     votes: Annotated[dict[str, Votes], doc("Each option's, within the condition's scope.")]
-    whole: Votes
+    whole: Annotated[Votes, doc("The size of the base.")]
     needed: Annotated[Votes, doc("How many of the `whole` it takes.")]
     met_by: Annotated[list[int], doc("The options that meet it. Of a motion only Yes, option 0, can.")]
 
 
 class Withdrawals(msgspec.Struct, frozen=True):
-    """These `options` have withdrawn, and are in no round. So many `votes` were for nobody else."""
-
-    options: list[int]
-    votes: Votes
+    options: Annotated[list[int], doc("The numbers of those who have withdrawn. They are in no round.")]
+    votes: Annotated[Votes, doc("How many were for nobody else.")]
 
 
 class QuestionOutcome(msgspec.Struct, frozen=True, kw_only=True):

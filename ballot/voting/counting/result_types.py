@@ -3,8 +3,9 @@
 They are plain dictionaries at run time. The API's schema for `tally` is made from them.
 """
 
-from typing import Literal, NotRequired, TypedDict
+from typing import Annotated, Literal, NotRequired, TypedDict
 
+from ..descriptions import doc
 from ..write_in import WriteIns
 
 Figure = int | str
@@ -18,89 +19,83 @@ QuorumBy = Literal["heads", "weight"]
 
 
 class RoundTie(TypedDict):
-    """`options` had equal votes, and `broken_by` picked those in `chosen`."""
-
-    options: list[int]
-    chosen: list[int]
-    broken_by: str
+    options: Annotated[list[int], doc("The numbers of those that had equal votes.")]
+    chosen: Annotated[list[int], doc("Those of them that were picked, to be elected or eliminated.")]
+    broken_by: Annotated[str, doc("What decided: a rule of the method, or `lot`.")]
 
 
 class Round(TypedDict):
-    """One round. `votes` and `keep` are keyed by option number. STV adds `surplus`, Meek `keep`, STAR `finalists`."""
+    """One round of a count. Options are numbers, and votes are text with decimals where the method divides them."""
 
-    round: int
-    votes: dict[str, Figure]
-    inactive: dict[str, Figure]
-    threshold: Figure
-    elected: list[int]
-    eliminated: list[int]
+    round: Annotated[int, doc("Its number, from 1.")]
+    votes: Annotated[dict[str, Figure], doc("By the option's number.")]
+    inactive: Annotated[dict[str, Figure], doc("The votes that count for nobody now, by the reason.")]
+    threshold: Annotated[Figure, doc("The votes needed in this round; 0 if simply the most votes win.")]
+    elected: Annotated[list[int], doc("Those elected in this round, most votes first.")]
+    eliminated: Annotated[list[int], doc("Those that leave the count after this round, in order.")]
     tie: NotRequired[RoundTie]
-    surplus: NotRequired[list[int]]
-    keep: NotRequired[dict[str, str]]
-    finalists: NotRequired[list[int]]
+    surplus: NotRequired[Annotated[list[int], doc("In `stv`, whose surplus is transferred next.")]]
+    keep: NotRequired[Annotated[dict[str, str], doc("In `meek`, the keep factors of earlier winners.")]]
+    finalists: NotRequired[Annotated[list[int], doc("In `star`, the two with the most points.")]]
 
 
 class MajorityGrade(TypedDict):
-    """An option's majority grade, and the votes above and below it."""
-
-    grade: int
-    above: int
-    below: int
+    grade: Annotated[int, doc("An option's median, as its position in the question's `grades`. 0 is the best.")]
+    above: Annotated[int, doc("The votes that gave it a better grade.")]
+    below: Annotated[int, doc("The votes that gave it a worse grade.")]
 
 
 class QuorumCount(TypedDict):
-    by: QuorumBy
-    needed: int
-    reached: int
+    by: Annotated[QuorumBy, doc("Whether the figures count voters or their votes.")]
+    needed: Annotated[int, doc("How many had to take part.")]
+    reached: Annotated[int, doc("How many did.")]
 
 
 class AbstentionCount(TypedDict):
-    """The `votes` that abstained or were blank, and the fewest that leave the question undecided."""
-
-    votes: int
-    ceiling: int
+    votes: Annotated[int, doc("Those that abstained or were blank.")]
+    ceiling: Annotated[int, doc("The fewest that leave the question undecided.")]
 
 
 class ConditionCount(TypedDict):
-    """Each option's `votes` within a condition's scope, the `whole` that is its base, and the votes `needed`."""
-
-    votes: dict[str, int]
-    whole: int
-    needed: int
+    votes: Annotated[dict[str, int], doc("By the option's number, within the condition's scope.")]
+    whole: Annotated[int, doc("The size of the condition's base.")]
+    needed: Annotated[int, doc("The votes that it takes to meet it.")]
 
 
 class GroupTurnout(TypedDict):
-    voters: int
-    entitled: int
+    voters: Annotated[int, doc("How many of the question's groups have a valid ballot.")]
+    entitled: Annotated[int, doc("How many could answer the question.")]
 
 
 class WithdrawnVotes(TypedDict):
-    """The candidates who withdrew, and the votes of the ballots that mark nobody else."""
-
-    options: list[int]
-    votes: int
+    options: Annotated[list[int], doc("The numbers of the candidates who withdrew.")]
+    votes: Annotated[int, doc("Those of the ballots that mark nobody else.")]
 
 
 class ListCount(TypedDict):
-    """A list's `votes` with those of its people, and its `seats`, including any that it cannot fill."""
-
-    votes: int
-    seats: int
-    admitted: bool
+    votes: Annotated[int, doc("The list's own, with those of its people.")]
+    seats: Annotated[int, doc("How many it won, including any that it cannot fill.")]
+    admitted: Annotated[bool, doc("It has votes, and reached any threshold.")]
 
 
 class Result(TypedDict):
     """The count of one question. Votes are sums of weights, without their decimal point."""
 
-    method: str
-    ballots: int
-    blank: int
+    method: Annotated[str, doc("That of the question.")]
+    ballots: Annotated[int, doc("The sum of the ballots' weights.")]
+    blank: Annotated[int, doc("The part of that sum without a mark. It is in no round.")]
     rounds: list[Round]
-    winners: list[int]
-    margin: int
-    decimals: NotRequired[int]
+    winners: Annotated[list[int], doc("Their numbers, in the order of election.")]
+    margin: Annotated[
+        int,
+        doc(
+            "The votes between the last winner and the first loser, and at most those by which a rule was met or "
+            "missed. It means nothing for lists."
+        ),
+    ]
+    decimals: NotRequired[Annotated[int, doc("The point in the votes belongs so many places further left.")]]
     verdict: NotRequired[VerdictName]
-    whole: NotRequired[int]
+    whole: NotRequired[Annotated[int, doc("The base of the share that the rule `needs` asks for.")]]
     conditions: NotRequired[list[ConditionCount]]
     quorum: NotRequired[QuorumCount]
     abstentions: NotRequired[AbstentionCount]
@@ -108,10 +103,19 @@ class Result(TypedDict):
     heads: NotRequired["Result"]
     withdrawn: NotRequired[WithdrawnVotes]
     write_ins: NotRequired[WriteIns]
-    pairwise: NotRequired[list[list[int]]]
-    paths: NotRequired[list[list[list[int]]]]
-    dropped: NotRequired[dict[str, DropReason]]
-    grades: NotRequired[list[list[int]]]
+    pairwise: NotRequired[Annotated[list[list[int]], doc("In `schulze`, `[a][b]` is the votes that rank a above b.")]]
+    paths: NotRequired[
+        Annotated[
+            list[list[list[int]]],
+            doc("In `schulze`, `[a][b]` is the strongest path from a to b, as support and opposition."),
+        ]
+    ]
+    dropped: NotRequired[
+        Annotated[
+            dict[str, DropReason], doc("By the option's number, the test against the default option that it failed.")
+        ]
+    ]
+    grades: NotRequired[Annotated[list[list[int]], doc("For each option, the votes for each grade.")]]
     majority: NotRequired[list[MajorityGrade]]
     lists: NotRequired[list[ListCount]]
 
@@ -119,34 +123,36 @@ class Result(TypedDict):
 class BallotTotals(TypedDict):
     """The online ballots."""
 
-    published: int
-    valid: int
-    invalid: int
+    published: Annotated[int, doc("How many there are.")]
+    valid: Annotated[int, doc("How many were counted.")]
+    invalid: Annotated[int, doc("How many were not.")]
 
 
 class PaperQuestion(TypedDict):
-    """The paper ballots or hands of one question, and whether they could change its outcome."""
+    """The paper ballots or hands of one question."""
 
-    ballots: int
-    votes: int
-    spoilt: int
-    could_change: bool
+    ballots: Annotated[int, doc("How many they are.")]
+    votes: Annotated[int, doc("The sum of their weights, without its point.")]
+    spoilt: Annotated[int, doc("How many of them are spoilt.")]
+    could_change: Annotated[bool, doc("They could change the question's outcome.")]
 
 
 class PaperTotals(TypedDict):
-    ballots: int
-    votes: int
+    ballots: Annotated[int, doc("How many paper ballots or hands there are.")]
+    votes: Annotated[int, doc("The sum of their weights, without its point.")]
     questions: list[PaperQuestion]
 
 
 class CountDocument(TypedDict):
-    """The signed count of an election. `weights` and `registrars` count valid online ballots by weight and by class."""
+    """The signed count of an election."""
 
-    version: int
-    election: str
+    version: Annotated[int, doc("That of this document's format.")]
+    election: Annotated[str, doc("The hash of the election's definition, its `eid`, in hex.")]
     ballots: BallotTotals
-    weights: dict[str, int]
-    lot: str
+    weights: Annotated[dict[str, int], doc("How many valid online ballots have each weight.")]
+    lot: Annotated[str, doc("The seed of all lots, in hex.")]
     questions: list[Result]
-    registrars: NotRequired[list[int]]
+    registrars: NotRequired[
+        Annotated[list[int], doc("Where there are groups, how many valid online ballots each class has.")]
+    ]
     paper: NotRequired[PaperTotals]

@@ -20,6 +20,7 @@ import msgspec
 from msgspec.structs import replace
 
 from ..definitions.question import DefinitionError, Question, Rules, rule_error
+from ..descriptions import doc
 from .conditions import MAJORITY_RULES, check_conditions
 from .traits import traits_of
 
@@ -37,29 +38,31 @@ Field = Literal["all", "best", "all_but_last"]
 
 
 class SeatLimit(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """Of these `candidates`, `at_most` may be seated, and seats are reserved for `at_least`.
-
-    A reserved seat that none of them can fill stays open, unless `unfilled` releases it.
-    """
+    """A cap or reserved seats for a set of candidates."""
 
     name: str
-    candidates: list[str]
-    at_most: Number | msgspec.UnsetType = msgspec.UNSET
-    at_least: Number | msgspec.UnsetType = msgspec.UNSET
-    unfilled: Literal["release"] | msgspec.UnsetType = msgspec.UNSET
+    candidates: Annotated[list[str], doc("Names in a question, and ids in a contest.")]
+    at_most: Annotated[Number | msgspec.UnsetType, doc("How many of them may be seated.")] = msgspec.UNSET
+    at_least: Annotated[Number | msgspec.UnsetType, doc("How many seats are reserved for them.")] = msgspec.UNSET
+    unfilled: Annotated[
+        Literal["release"] | msgspec.UnsetType,
+        doc("With `release`, others get a reserved seat that none of them can fill. Otherwise it stays open."),
+    ] = msgspec.UNSET
 
 
 class FurtherRound(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """Who stands in a further round, and the majority that wins it. Without `needs` the most votes win.
+    """Who stands in a further round, and the majority that wins it."""
 
-    With the `field` "best", `best` candidates go on: by default two for each open seat.
-    """
-
-    field: Field = "best"
-    best: Annotated[int, msgspec.Meta(ge=2, le=200)] | msgspec.UnsetType = msgspec.UNSET
-    needs: str | msgspec.UnsetType = msgspec.UNSET
-    of: str | msgspec.UnsetType = msgspec.UNSET
-    conditions: list[dict[str, Any]] | msgspec.UnsetType = msgspec.UNSET
+    field: Annotated[Field, doc("Which candidates go on.")] = "best"
+    best: Annotated[
+        Annotated[int, msgspec.Meta(ge=2, le=200)] | msgspec.UnsetType,
+        doc("With the field `best`, how many go on. By default two for each open seat."),
+    ] = msgspec.UNSET
+    needs: Annotated[
+        str | msgspec.UnsetType, doc("The share that a winner needs, like `>1/2`. Without it the most votes win.")
+    ] = msgspec.UNSET
+    of: Annotated[str | msgspec.UnsetType, doc("The base of that share, as in the rule `of`.")] = msgspec.UNSET
+    conditions: Annotated[list[dict[str, Any]] | msgspec.UnsetType, doc("As in the rule `conditions`.")] = msgspec.UNSET
 
     @property
     def majority(self) -> Rules:

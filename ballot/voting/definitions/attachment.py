@@ -2,9 +2,11 @@
 
 import hashlib
 from collections.abc import Sequence
+from typing import Annotated
 
 import msgspec
 
+from ..descriptions import doc
 from .question import DefinitionError
 
 MAX_ATTACHMENTS = 20
@@ -14,11 +16,11 @@ PART_BYTES = 256 * 1024
 
 
 class Attachment(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """`size` is in bytes, and `sha256` in hex."""
+    """A document that belongs to an election."""
 
     name: str
-    size: int
-    sha256: str
+    size: Annotated[int, doc("In bytes.")]
+    sha256: Annotated[str, doc("The file's hash, in hex.")]
 
     @property
     def digest(self) -> bytes:

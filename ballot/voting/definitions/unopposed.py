@@ -4,25 +4,31 @@ from typing import Annotated
 
 import msgspec
 
+from ..descriptions import doc
+
 
 class Unopposed(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """Those with these `names` take the `position`, because nobody stood against them."""
+    """People who take a position because nobody stood against them."""
 
-    position: str
+    position: Annotated[str, doc("The name of the office or body.")]
     names: list[str]
 
 
 class Vacancy(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """Nobody stood for these `seats`. If others of the position were won without a vote, `unopposed` is their number.
-    `seat_names` has the names of their seats, and then those of the vacant ones.
+    """Seats for which nobody stood.
 
     The draft states it, and not the definition, so that earlier voters' programs can still read that.
     """
 
-    position: str
-    seats: Annotated[int, msgspec.Meta(ge=1, le=200)]
-    unopposed: int | msgspec.UnsetType = msgspec.UNSET
-    seat_names: list[str] | msgspec.UnsetType = msgspec.UNSET
+    position: Annotated[str, doc("The name of the office or body.")]
+    seats: Annotated[int, msgspec.Meta(ge=1, le=200), doc("How many are vacant.")]
+    unopposed: Annotated[
+        int | msgspec.UnsetType, doc("How many other seats of the position were won without a vote.")
+    ] = msgspec.UNSET
+    seat_names: Annotated[
+        list[str] | msgspec.UnsetType,
+        doc("The names of the seats won without a vote, and then those of the vacant ones."),
+    ] = msgspec.UNSET
 
 
 class _Draft(msgspec.Struct):

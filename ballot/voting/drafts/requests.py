@@ -66,7 +66,7 @@ class PlannedCall(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     supporters: Annotated[
         int, msgspec.Meta(ge=0, le=MAX_SUPPORTERS), doc("How many other members a nomination needs.")
     ] = 0
-    instructions: str = ""
+    instructions: Annotated[str, doc("What members read before they nominate.")] = ""
 
 
 class DraftBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

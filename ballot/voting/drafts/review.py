@@ -23,19 +23,19 @@ class Mention(Struct, frozen=True):
     """Where a name or an answer is written."""
 
     election: str
-    contest: str
+    contest: Annotated[str, doc("The contest's id.")]
     title: Annotated[str, doc("The contest's.")]
     candidate: Annotated[str, doc("Empty for a sitting member's answer.")]
     text: str
 
 
 class ReviewedLimit(Struct, frozen=True):
-    contest: str
-    title: str
+    contest: Annotated[str, doc("The contest's id.")]
+    title: Annotated[str, doc("The contest's.")]
     name: str
-    at_most: int | None
-    at_least: int | None
-    candidates: list[str]
+    at_most: Annotated[int | None, doc("How many of the candidates may be seated.")]
+    at_least: Annotated[int | None, doc("How many seats are reserved for them.")]
+    candidates: Annotated[list[str], doc("Those to whom the limit applies.")]
     restricts: Annotated[bool, doc("Whether it can keep anybody from a seat.")]
 
 
@@ -53,7 +53,7 @@ class Review(Struct, frozen=True):
     question_ids: list[QuestionIds]
     unopposed: list[Unopposed]
     vacancies: list[Vacancy]
-    one_office: bool
+    one_office: Annotated[bool, doc("Nobody wins two of its questions.")]
     people: Annotated[list[list[Mention]], doc("Those who stand for several offices, also in a meeting's other votes.")]
     limits: list[ReviewedLimit]
     near_matches: list[NearMatch]

@@ -1,11 +1,13 @@
 """Advice on a ruling. It is found by trying it out, so it comes true when it is followed."""
 
 from collections.abc import Sequence
+from typing import Annotated
 
 import msgspec
 
 from ..counting.seat_rules import is_about_things
 from ..definitions.one_office import OneOffice, person_of
+from ..descriptions import doc
 from ..seating.contest import Contest
 from ..seating.decision import decide_election
 from ..seating.decision_types import DEPARTURES, Decision, NewContest, Ruling, Step
@@ -13,10 +15,10 @@ from ..seating.editions import CURRENT, Edition
 
 
 class SkippedOfficer(msgspec.Struct, frozen=True):
-    """A vacancy passes over this candidate, only because she holds another `office`."""
+    """A candidate whom a vacancy passes over, only because she holds another office."""
 
     name: str
-    office: str
+    office: Annotated[str, doc("The one that she holds.")]
 
 
 def skipped_officers(

@@ -5,7 +5,7 @@
 
 import unicodedata
 from collections.abc import Iterator, Mapping
-from typing import Literal, NamedTuple
+from typing import Annotated, Literal, NamedTuple
 
 import msgspec
 
@@ -16,6 +16,7 @@ from ..counting.traits import traits_of
 from ..definitions import document
 from ..definitions.meeting import InMeeting
 from ..definitions.question import Question
+from ..descriptions import doc
 from ..franchise import Franchise
 
 READ_TOGETHER = (MAJORITY_RULES, ("quorum", "quorum_by", "quorum_of"), ("abstention_ceiling", "abstentions_of"))
@@ -25,15 +26,18 @@ VoterChange = Literal["voters_added", "voters_removed", "voters_changed"]
 
 
 class RoundChange(msgspec.Struct, frozen=True):
-    """A wording or a name `before` and `after`, candidates who were `added` or `removed`, or rules as "name: value".
-
-    `count` voters were added or removed, or have another weight, group or voting code.
-    """
+    """One way in which a round differs from what was announced."""
 
     kind: Literal["text", "full_text", "respelled", "added", "removed", "threshold", "rules"] | VoterChange
-    before: list[str] = []
-    after: list[str] = []
-    count: int = 0
+    before: Annotated[
+        list[str], doc("The earlier wording or name, the candidates who were removed, or rules as `name: value`.")
+    ] = []
+    after: Annotated[
+        list[str], doc("The new wording or name, the candidates who were added, or rules as `name: value`.")
+    ] = []
+    count: Annotated[
+        int, doc("How many voters were added or removed, or have another weight, group or voting code.")
+    ] = 0
 
 
 class RollLine(NamedTuple):

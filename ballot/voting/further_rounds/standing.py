@@ -6,6 +6,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from itertools import product
+from typing import Annotated
 
 import msgspec
 
@@ -13,6 +14,7 @@ from ..counting.seat_rules import SeatLimit, limits_of
 from ..definitions.definition import Definition
 from ..definitions.one_office import OneOffice, person_of
 from ..definitions.question import Rules
+from ..descriptions import doc
 from ..seating.contest import Contest
 from ..seating.decision_types import DEPARTURES, Decision, RoundLink
 from ..seating.editions import CURRENT
@@ -38,19 +40,16 @@ from .rounds import Chain, CountedRound, FixedRules, names_in
 
 
 class RoundSummary(msgspec.Struct, frozen=True, kw_only=True):
-    """One round of a contest, as it was put to these `voters`. `voted` is how many of them took part.
-
-    `changes`: how it differs from the round that the rules announced.
-    """
+    """One round of a contest, as it was put to the voters."""
 
     election: str
-    question: int
+    question: Annotated[int, doc("Its number in that election, from 0.")]
     text: str
-    full_text: str
-    candidates: list[str]
-    voters: int
-    voted: int
-    changes: list[RoundChange]
+    full_text: Annotated[str, doc("The wording that was voted on.")]
+    candidates: Annotated[list[str], doc("The names on the ballot.")]
+    voters: Annotated[int, doc("How many could vote.")]
+    voted: Annotated[int, doc("How many of them took part.")]
+    changes: Annotated[list[RoundChange], doc("How it differs from the round that the rules announced.")]
 
 
 class ContestStanding(msgspec.Struct, frozen=True, kw_only=True):

@@ -26,9 +26,9 @@ class Headcount(NamedTuple):
 
 class Presence(msgspec.Struct, frozen=True):
     members: Annotated[int, doc("How many the meeting's list has.")]
-    members_weight: float
-    present: int
-    present_weight: float
+    members_weight: Annotated[float, doc("The sum of their weights.")]
+    present: Annotated[int, doc("How many members are there, in person or through a holder.")]
+    present_weight: Annotated[float, doc("The sum of the weights of those present.")]
     needed: Annotated[float | None, doc("The quorum, in heads or in weight as the meeting says. Null without one.")]
     has_quorum: Annotated[bool | None, doc("Whether those present reach it. Null without one.")]
     represented: Annotated[

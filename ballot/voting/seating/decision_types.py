@@ -101,10 +101,10 @@ class PassedOver(msgspec.Struct, frozen=True):
 
 
 class OpenTie(msgspec.Struct, frozen=True):
-    candidates: list[str]
+    candidates: Annotated[list[str], doc("The names of those who are tied.")]
     seats: Annotated[int, doc("How many stay open until it is settled.")]
     decidable: Annotated[bool, doc("A ruling may settle it.")]
-    round: int = 1
+    round: Annotated[int, doc("The round of voting, from 1.")] = 1
     about: Annotated[
         TieSubject, doc("Seats, terms or named seats, the last place in a runoff, or the order of the reserves.")
     ] = "seats"
@@ -116,7 +116,7 @@ class OpenTie(msgspec.Struct, frozen=True):
 class Unfilled(msgspec.Struct, frozen=True):
     """Why some seats are open, and what can fill them."""
 
-    seats: int
+    seats: Annotated[int, doc("How many are open for this reason.")]
     reason: OpenReason
     next_step: Annotated[
         NextStep,
@@ -132,27 +132,25 @@ class FurtherCount(msgspec.Struct, frozen=True):
     """A recount of one round's ballots."""
 
     without: Annotated[list[str], doc("The candidates who were left out.")]
-    candidates: list[str]
+    candidates: Annotated[list[str], doc("The names of those in its final standing.")]
     votes: Annotated[list[Figure], doc("Those of the `candidates` at its end.")]
     decimals: Annotated[int, doc("The point in the `votes` belongs so many places further left.")] = 0
-    round: int = 1
+    round: Annotated[int, doc("The round of voting, from 1.")] = 1
     result: Result | None = None
 
 
 class ListSeats(msgspec.Struct, frozen=True):
-    """A list's `seats`, including vacant ones, with their `holders`. A list without seats has no `reserves`."""
-
     name: str
-    seats: int
-    holders: list[str]
-    reserves: list[str]
+    seats: Annotated[int, doc("How many the list has, including vacant ones.")]
+    holders: Annotated[list[str], doc("The names of those who have them.")]
+    reserves: Annotated[list[str], doc("Who is next in line. A list without seats has nobody.")]
 
 
 class RoundLink(msgspec.Struct, frozen=True):
-    """One round of a decision: the election's id, and the question's number there."""
+    """One round of a decision."""
 
     election: str
-    question: int
+    question: Annotated[int, doc("Its number in that election, from 0.")]
 
 
 class Decision(msgspec.Struct, frozen=True, kw_only=True):
@@ -163,7 +161,7 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True):
 
     verdict: Annotated[DecisionVerdict, doc("An election's is `elected` or `nobody`, unless a seat is kept open.")]
     seats: list[Seat] = []
-    open_seats: int = 0
+    open_seats: Annotated[int, doc("How many seats nobody holds.")] = 0
     passed_over: list[PassedOver] = []
     recounts: list[FurtherCount] = []
     reserves: Annotated[list[str], doc("Who is next in line, as far as they fit the limits.")] = []

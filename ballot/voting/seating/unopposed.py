@@ -8,20 +8,22 @@ falls vacant stays open.
 
 from collections.abc import Iterable, Sequence
 from itertools import chain, repeat
+from typing import Annotated
 
 import msgspec
 
 from ..definitions.unopposed import Unopposed, Vacancy
+from ..descriptions import doc
 from .decision import Decision, RoundLink, Ruling
 from .decision_types import PassedOver, Seat, Unfilled
 
 
 class UnopposedResult(msgspec.Struct, frozen=True):
-    """Those with these `names` hold the `position` without a vote. The `decision` also says who has left it."""
+    """People who hold a position without a vote."""
 
-    position: str
+    position: Annotated[str, doc("The name of the office or body.")]
     names: list[str]
-    decision: Decision
+    decision: Annotated[Decision, doc("It also says who has left the position.")]
 
 
 def decide_unopposed(

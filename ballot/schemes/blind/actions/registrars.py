@@ -22,22 +22,20 @@ from ..projections import registrar_keys
 
 class GroupView(msgspec.Struct, frozen=True):
     name: Annotated[str, doc("Empty for those in no group.")]
-    voters: int
+    voters: Annotated[int, doc("How many it has.")]
     questions: Annotated[int, doc("How many its voters may answer.")]
     weight: Annotated[int | float, doc("The sum of their weights.")]
 
 
 class RegistrarsView(msgspec.Struct, frozen=True):
-    """`exposed`, `alone` and `warnings` are as in `GET …/secrecy`."""
-
     keys_wanted: Annotated[int, doc("The opening takes one for each weight in each group.")]
     keys_ready: Annotated[int, doc("How many of them this node has made.")]
-    exposed: int
-    alone: int
+    exposed: Annotated[int, doc("As in `GET …/secrecy`.")]
+    alone: Annotated[int, doc("As in `GET …/secrecy`.")]
     groups: list[GroupView]
     unknown_groups: Annotated[list[str], doc("A question names them, but nobody is in them.")]
     classes: Annotated[int, doc("How many combinations of weight and group the ballots have.")]
-    warnings: list[SecrecyWarning]
+    warnings: Annotated[list[SecrecyWarning], doc("As in `GET …/secrecy`.")]
     weight: Annotated[int | float, doc("The sum of the roll's weights, as they were listed.")]
     decimals: Annotated[int, doc("The most decimal places that a weight has.")] = 0
 

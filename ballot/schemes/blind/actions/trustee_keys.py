@@ -44,13 +44,13 @@ class ReleaseBody(Input, frozen=True):
 
 
 class EnrolledView(msgspec.Struct, frozen=True):
-    number: int
+    number: Annotated[int, doc("The trustee's number.")]
     fingerprint: Annotated[str, doc("H(rsa-key, n) in hex.")]
     index: EntryIndex
 
 
 class ReleasedView(msgspec.Struct, frozen=True):
-    number: int
+    number: Annotated[int, doc("The trustee's number.")]
     index: EntryIndex
     missing: Annotated[int, doc("How many more keys the count waits for.")]
 

@@ -29,26 +29,26 @@ HASH_BYTES = 32
 
 class MixEnrolmentBody(Input, frozen=True):
     name: Annotated[Text, doc("As in the invitation.")]
-    enrolment: B64
+    enrolment: Annotated[B64, doc("The trustee's public keys, signed as `mix-enrolment`.")]
 
 
 class DealBody(Input, frozen=True):
-    attempt: Attempt
-    trustee: U32
-    deal: B64
+    attempt: Annotated[Attempt, doc("The attempt to make the key, from 1.")]
+    trustee: Annotated[U32, doc("The sender's number.")]
+    deal: Annotated[B64, doc("The commitments and each trustee's encrypted share, signed as `mix-deal`.")]
 
 
 class ConfirmationBody(Input, frozen=True):
-    attempt: Attempt
-    trustee: U32
-    signature: B64
+    attempt: Annotated[Attempt, doc("The attempt to make the key, from 1.")]
+    trustee: Annotated[U32, doc("The sender's number.")]
+    signature: Annotated[B64, doc("Of F(mix-confirmation, transcript).")]
 
 
 class ComplaintBody(Input, frozen=True):
-    attempt: Attempt
-    trustee: U32
-    dealer: U32
-    signature: B64
+    attempt: Annotated[Attempt, doc("The attempt to make the key, from 1.")]
+    trustee: Annotated[U32, doc("The sender's number.")]
+    dealer: Annotated[U32, doc("The number of the first trustee whose share is wrong.")]
+    signature: Annotated[B64, doc("Of F(mix-complaint, context, u32 dealer).")]
 
 
 class PartBody(Input, frozen=True):
@@ -56,10 +56,10 @@ class PartBody(Input, frozen=True):
 
     kind: StepKind
     author: Annotated[U32, doc("The trustee's number.")]
-    previous: B64
+    previous: Annotated[B64, doc("The digest that this part follows.")]
     part: Annotated[U32, doc("Its number within the step, from 0.")]
-    data: B64
-    signature: B64
+    data: Annotated[B64, doc("This part of the step's bytes.")]
+    signature: Annotated[B64, doc("The author's, of F(mix-part-signature, digest).")]
 
 
 class _Trustee(NamedTuple):

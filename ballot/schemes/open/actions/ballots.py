@@ -1,21 +1,24 @@
 """Records a signed-in voter's named ballot."""
 
+from typing import Annotated
+
 from falcon.asgi import Request
 
 from ....http.actions.online_voting import CastReceipt, VoterBody, record_cast, voting
 from ....http.plumbing.parse import B64
 from ....http.services import Services
+from ....voting.descriptions import doc
 from ..voting.casting import CastNamedBallot
 
 
 class NamedBallotBody(VoterBody, frozen=True):
-    """`ballot` is 32 random bytes, followed by the choice.
+    """A named ballot.
 
-    `refresh_token`, `voter` and `signature` are as in a request for a credential. The signature is of
-    F(named-cast, ...).
+    `refresh_token`, `voter` and `signature` are as in a request for a credential. The signature is of F(named-cast,
+    ...).
     """
 
-    ballot: B64
+    ballot: Annotated[B64, doc("32 random bytes, followed by the choice.")]
 
 
 async def cast_ballot(
