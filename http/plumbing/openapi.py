@@ -135,7 +135,9 @@ def _schemas(operations: Sequence[Operation]) -> tuple[Document, dict[type, Docu
         # Any map remains valid, because the server ignores some values of other types, such as `[]` for `ratios`.
         fields = shapes[owner]["properties"]
         description = fields["rules"].pop("description")
-        fields["rules"] = {"description": description, "anyOf": [names[rules[owner]], fields["rules"]]}
+        # The known rules are a map too, so that generated clients can still look up any name.
+        known_rules = {"allOf": [fields["rules"], names[rules[owner]]]}
+        fields["rules"] = {"description": description, "anyOf": [known_rules, fields["rules"]]}
     return dict(shapes), names
 
 
