@@ -20,6 +20,7 @@ from .pages import help_pages, reference, static
 from .plumbing import metrics, middleware, openapi, problems
 from .plumbing.caching import Caching
 from .plumbing.describe import Operation, media_of, operations_of
+from .plumbing.idempotency import using_key
 from .plumbing.limits import HELD, hold
 from .plumbing.parse import GONE, B64Converter, encode, read_json, read_query
 from .routes import (
@@ -156,7 +157,10 @@ def _responder(
         resp.status = operation.statuses[0]
         if operation.answer is not None:
             resp.content_type = media_of(operation.answer)
-        answer = await method(**{name: given[name] for name in operation.takes})
+        with using_key(req, operation, services.deps.vault) as keyed_request:
+            answer = await method(**{name: given[name] for name in operation.takes})
+            if keyed_request:
+                await services.refuse_reused_key(keyed_request)
         if answer is not None:
             resp.data = answer if isinstance(answer, bytes) else encode(answer)
             if may_need_listed_groups(req):

@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 import asyncio
-import hashlib
 import logging
-import secrets
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import Concatenate, ParamSpec, TypeVar
 
-from falcon.asgi import Request
-
 from ..ledger.client import Answer
+from ..ledger.cluster_version import UPGRADE_NEEDED
 from ..ledger.errors import Unavailable
 from ..ledger.store.damage import CORRUPTION, LogDamaged, StorageDamaged, damaged_database
 from ..ledger.turns import take_turn
@@ -24,6 +22,7 @@ from ..mail.outbox import Outbox
 from ..mail.provider import Provider
 from ..projections.accounts.branding import current_branding
 from ..projections.db.derived import forget_derived
+from ..projections.db.idempotency import binding_of
 from ..projections.db.lease import Lease
 from ..projections.db.private import PrivateReader
 from ..projections.db.rows import Connection
@@ -36,10 +35,13 @@ from ..voting.definitions.definition import Definition, decode_definition
 from ..voting.drafts.documents import decode_draft
 from ..voting.drafts.draft import ElectionDraft
 from ..voting.election.branding import Branding
+from ..voting.leader.idempotency import KEY_REUSED, fingerprint
 from ..voting.leader.leading_rounds import PENDING
 from ..voting.life_cycle import SCHEDULED
 from .deps import Deps
 from .plumbing.database import Database, SharedQueries
+from .plumbing.idempotency import KeyedRequest, keyed_request
+from .plumbing.idempotency import derive_id as derive_id
 from .plumbing.limits import Bucket, Gate, Guesses, Limits, Listeners, Turns
 from .plumbing.lock import Mutex
 from .plumbing.position import Position
@@ -177,18 +179,27 @@ class Services:
         row = await self.ask(queries.election, election) if election else None
         return NO_HEAD if row is None or row.eid is None else letterhead(decode_draft(row.draft or b""))
 
-    async def record(self, command: Command, *, receipt: bool = False, tables: bool = True) -> Answer:
+    async def record(
+        self, command: Command, *, receipt: bool = False, tables: bool = True, content: bytes | None = None
+    ) -> Answer:
         """Records a command. Raises Unavailable, and Refused with the name from `voting`.
 
         A receipt is made from the log alone, so it does not wait for the tables. Without `tables` it does not either.
+        A route with a `private_body` gives each command's `content`, which the leader compares in place of the body.
         """
         await self.access.require_in_scope(command)
         encoded = encode_command(attributed(command))
-        for pause_s in PENDING_PAUSES_S:
-            answer = await self.deps.ledger.submit(encoded, receipt=receipt, tables=tables and not receipt)
-            if answer.refusal != PENDING:
-                break
-            await asyncio.sleep(pause_s)
+        submit = partial(self._submit, receipt=receipt, tables=tables and not receipt)
+        request = keyed_request.get()
+        if request and (wrapper := request.wrap(command, encoded, content)):
+            answer = await submit(encode_command(wrapper))
+            if answer.refusal == UPGRADE_NEEDED:
+                answer = await submit(encoded)
+            elif not answer.refusal:
+                request.is_checked = True
+                request.is_bound |= answer.new
+        else:
+            answer = await submit(encoded)
         await take_turn()  # The answers to a whole batch come at once.
         if not receipt:
             self.position.note(answer.index)
@@ -196,6 +207,22 @@ class Services:
             log.debug("refused by the ledger", extra={"command": type(command).__name__, "refusal": answer.refusal})
             raise Refused(answer.refusal, answer.detail, **answer.grounds)
         return answer
+
+    async def _submit(self, command: bytes, *, receipt: bool, tables: bool) -> Answer:
+        for pause_s in PENDING_PAUSES_S:
+            answer = await self.deps.ledger.submit(command, receipt=receipt, tables=tables)
+            if answer.refusal != PENDING:
+                break
+            await asyncio.sleep(pause_s)
+        return answer
+
+    async def refuse_reused_key(self, request: KeyedRequest) -> None:
+        """Checks the key of a request that found its work done, and so sent the leader nothing."""
+        if request.is_checked or not request.has_fingerprint:
+            return
+        binding = await self.ask(binding_of, self.private, request.key)
+        if binding and binding.fingerprint != fingerprint(request.content, binding.salt):
+            raise Refused(KEY_REUSED.name, KEY_REUSED.detail)
 
 
 @dataclass(frozen=True, eq=False)
@@ -258,14 +285,3 @@ class Routes:
     def __init__(self, services: Services) -> None:
         self._services, self._settings = services, services.settings
         self._ask, self._reading, self._record = services.ask, services.reading, services.record
-
-
-def derive_id(req: Request, user: bytes, part: str = "") -> bytes:
-    """16 bytes for a command or new object: the same for the same user, route and Idempotency-Key.
-
-    A request without that header gets a random key, so it too derives the same id each time.
-    """
-    key = req.get_header("Idempotency-Key") or str(req.context.setdefault("random_key", secrets.token_hex(16)))
-    fields = (user, req.method.encode(), req.path.encode(), key.encode(), part.encode())
-    digests = b"".join(hashlib.sha256(field).digest() for field in fields)
-    return hashlib.sha256(digests).digest()[:16]

@@ -206,7 +206,7 @@ class Api:
         """
         content = body if fields is None else json.dumps(fields, ensure_ascii=False).encode(errors="backslashreplace")
         headers = {"User-Agent": "ballot-ledger"} | ({} if content is None else {"Content-Type": media})
-        if method == "POST":
+        if method == "POST" or idempotency_key:
             headers["Idempotency-Key"] = idempotency_key or secrets.token_hex(16)
         if self.bearer:
             headers["Authorization"] = f"Bearer {self.bearer}"

@@ -156,7 +156,7 @@ class Ballot:
         if not path.startswith("/api/"):
             raise ValueError("a route's path begins with /api/")
         content = _content(body)
-        key = idempotency_key or secrets.token_hex(16)
+        key = idempotency_key or (secrets.token_hex(16) if method.upper() == "POST" else "")
         reply = self._session.run(
             lambda: self._session.api.ask(
                 method.upper(), path, body=content, media=content_type or JSON, idempotency_key=key

@@ -9,6 +9,7 @@ from msgspec import UNSET
 from ..ledger.format.entry import Entry
 from . import tables as t
 from .election.book import CHANGES, Violation
+from .election.idempotency import key_changes
 from .election.messages import without_private
 from .events import Event, EventError, UnknownKind, read_event
 from .state import Change, fits, put
@@ -37,4 +38,5 @@ def _changes(event: Event, entry: Entry) -> list[Change] | None:
         return None
     if event.command is not UNSET:
         changes.append(put(t.Done, event.command))  # The idempotency key, by which `decide` recognises a retry.
+    changes += key_changes(entry)
     return changes if all(map(fits, changes)) else None

@@ -27,6 +27,16 @@ class Done(TableRow, frozen=True):
     command: bytes
 
 
+@table("idempotency_keys", Scope.RULES)
+class IdempotencyKey(TableRow, frozen=True):
+    """See `election/idempotency.py`."""
+
+    is_read_by_rules = False
+
+    tag: bytes
+    fingerprint: bytes = b""
+
+
 # -- the cluster
 
 

@@ -28,7 +28,7 @@ async def appoint(
     await services.ask(own_election, election, user)
     await services.limits.take(resp, APPOINTMENTS, "appoint", b64(user))
     seated = await Accounts(services).welcome(address)
-    command = derive_id(req, user, f"{seat} {address}")
+    command = derive_id(req, user, f"{seat} {seated.hex()}")
     await services.record(c.Appoint(command, election, user, seated, seat))
     await pass_on(services, election, user)
     await _welcome(services, address, seat, election)
@@ -46,7 +46,8 @@ async def appoint_teller(
     await services.ask(own_meeting, meeting, user)
     await services.limits.take(resp, APPOINTMENTS, "appoint", b64(user))
     teller = await Accounts(services).welcome(address)
-    await services.record(c.AppointTeller(derive_id(req, user, f"teller {address}"), meeting, user, teller, True))
+    command = derive_id(req, user, f"teller {teller.hex()}")
+    await services.record(c.AppointTeller(command, meeting, user, teller, True))
     await pass_on(services, meeting, user)
     if name:
         await name_teller(services, user, meeting, teller, name)
@@ -63,8 +64,8 @@ async def hand_over(services: Services, req: Request, user: bytes, election: byt
     if (meeting := (await services.ask(known_election, election)).meeting) and meeting != election:
         raise Refused("InAMeeting", f"hand over its meeting, {b64(meeting)}: the votes follow")
     successor = await Accounts(services).welcome(address)
-    await services.record(c.GrantRole(derive_id(req, user, f"role {address}"), successor, "organiser", user))
-    await services.record(c.HandOver(derive_id(req, user, address), election, user, successor))
+    await services.record(c.GrantRole(derive_id(req, user, f"role {successor.hex()}"), successor, "organiser", user))
+    await services.record(c.HandOver(derive_id(req, user, successor.hex()), election, user, successor))
     await pass_on(services, election, user)
     await _welcome(services, address, "organiser", election)
 

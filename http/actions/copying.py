@@ -155,6 +155,7 @@ async def invite_trustees_again(
     invited = {trustee.email for trustee in (await trustees.invited(services, copy, draft)).invited}
     for one in (await trustees.invited(services, row.election, draft)).invited:
         if one.email is not None and one.email not in invited:
-            await trustees.invite(services, id_for(one.email), user, copy, one.email, one.trustee.name)
+            command = id_for((one.trustee.user or b"").hex() + " trustee")
+            await trustees.invite(services, command, user, copy, one.email, one.trustee.name)
             if mail and not (keeps_key or is_own_key):
                 trustees.mail_invitation(services, copy, draft, one.email, one.trustee.name)

@@ -1,7 +1,7 @@
 """Makes a voter for the ledger of a member, and checks weights and groups before anybody is added."""
 
 import secrets
-from collections.abc import Callable, Set
+from collections.abc import Callable, Iterable, Set
 
 from msgspec.structs import replace
 
@@ -18,6 +18,7 @@ from ...voting.franchise import MAX_WEIGHT_CLASSES, Franchise, why_not_addable
 from ...voting.identity import folded
 from ...voting.life_cycle import RUNNING
 from ...voting.merging import class_for
+from ..plumbing.idempotency import content_of
 from ..plumbing.problems import Refused
 from ..services import Services
 from .amending import under_current_draft
@@ -74,21 +75,33 @@ def refuse_names(draft: ElectionDraft, what: str) -> None:
         raise Refused("NoNames", f"with the way code, no number, name or address may be on a server: {what}")
 
 
+def content_without_names(members: Iterable[RollMember], *more: object) -> bytes:
+    """Returns the members' content for `Services.record`. The leader compares who they are by their ids."""
+    return content_of([(str(one.weight), one.group, one.id, one.key, one.distinct) for one in members], *more)
+
+
 async def record_voters(
-    services: Services, row: queries.ElectionRow, command: c.AddVoters | c.EditRoll, *, tables: bool = True
+    services: Services,
+    row: queries.ElectionRow,
+    command: c.AddVoters | c.EditRoll,
+    content: bytes,
+    *,
+    tables: bool = True,
 ) -> Answer:
     """Records voters whose names the caller has found to be allowed by the draft of `row`.
 
-    `tables` is as in `Services.record`. Raises Refused, Unavailable.
+    `content` and `tables` are as in `Services.record`. Raises Refused, Unavailable.
     """
     if keys := [new.key for new in command.voters if new.key]:
         command = replace(command, key_holders=await services.ask(code_keys.last_holders, row.election, keys))
     if not any(new.tag for new in command.voters):
-        return await services.record(command, tables=tables)
+        return await services.record(command, tables=tables, content=content)
 
     async def attempt(current: queries.ElectionRow) -> Answer:
         if current is not row:
             refuse_names(await services.ask(services.draft, current), "the way was changed meanwhile")
-        return await services.record(replace(command, draft_version=current.draft_changes), tables=tables)
+        return await services.record(
+            replace(command, draft_version=current.draft_changes), tables=tables, content=content
+        )
 
     return await under_current_draft(services, row, attempt)

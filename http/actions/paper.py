@@ -13,6 +13,7 @@ from ...voting.franchise import Franchise
 from ...voting.merging import class_for
 from ...voting.paper import PaperBatch, PaperError, encode_paper, sorted_batches
 from ...voting.weight import in_units, joined
+from ..plumbing.idempotency import content_of
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import counted_election
@@ -33,9 +34,8 @@ async def tick_off(
     eid = (await services.ask(counted_election, election, user)).eid or b""
     if order is None:
         voters = sorted(voters)  # The log must not show the order of a list.
-    await _record(
-        services, c.TickPaperVoters(derive_id(req, user), election, user, eid, voters, undo, order, slips), "voters"
-    )
+    command = c.TickPaperVoters(derive_id(req, user), election, user, eid, voters, undo, order, slips)
+    await _record(services, command, "voters", content_of(voters, undo, slips))
     if undo:
         await HandNotes(services, election).remove(voters)
 
@@ -58,7 +58,7 @@ async def enter_ballots(
     except PaperError as error:
         raise Refused("BadPaperBallots", str(error)) from error
     command = c.EnterPaperBallots(derive_id(req, user), election, user, eid, document, version, order)
-    await _record(services, command, "document")
+    await _record(services, command, "document", content_of(document))
     await HandNotes(services, election).clear()
     await TellerCounts(services, election).clear()
 
@@ -72,6 +72,9 @@ def _in_merged_classes(definition: Definition, batches: Sequence[PaperBatch]) ->
     return found
 
 
-async def _record(services: Services, command: c.TickPaperVoters | c.EnterPaperBallots, field: str) -> None:
-    if decode_map((await services.record(command)).public).get(field) != getattr(command, field):
+async def _record(
+    services: Services, command: c.TickPaperVoters | c.EnterPaperBallots, field: str, content: bytes
+) -> None:
+    """Records the command. Its `field` is compared too, because a key from an earlier release has no fingerprint."""
+    if decode_map((await services.record(command, content=content)).public).get(field) != getattr(command, field):
         raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used for another request")

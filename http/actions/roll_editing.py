@@ -30,7 +30,16 @@ from ...voting.weight import Weight, joined
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election
-from .new_voters import FOREIGN_ID, WAS_ANOTHER, check_franchises, group_speller, new_voter, record_voters, refuse_names
+from .new_voters import (
+    FOREIGN_ID,
+    WAS_ANOTHER,
+    check_franchises,
+    content_without_names,
+    group_speller,
+    new_voter,
+    record_voters,
+    refuse_names,
+)
 from .voting_codes import check_keys
 
 ATTEMPTS = 3
@@ -77,6 +86,14 @@ def with_fields(member: RollMember, fields: Mapping[str, Any]) -> RollMember:
     return changed
 
 
+def _content(changes: Sequence[RowChange], additions: Sequence[RollMember]) -> bytes:
+    nameless = [
+        (voter, fields and {name: str(fields[name]) for name in fields.keys() & {"weight", "group"}})
+        for voter, fields, _ in changes
+    ]
+    return content_without_names(additions, nameless)
+
+
 class RollEditor:
     """`derive_id(part)` gives the same 16 bytes if the request is repeated."""
 
@@ -120,21 +137,22 @@ class RollEditor:
         newest, eid = version, self._row.eid or b""
         key = self._services.deps.vault.mixing_key(self._derive_id("order"))
         parts = await self._with_earlier_ids(await asyncio.to_thread(plan.parts, additions, key))
+        content = await asyncio.to_thread(_content, changes, additions)
         for number, edits in enumerate(parts):
             name = self._derive_id(f"edit {number}")
             expected = None if version is None else newest
             command = c.EditRoll(
                 from_list(name) if is_list else name, self._election, self._user, edits, eid, expected, order
             )
-            newest = await self._record(command, is_last=number == len(parts) - 1)
+            newest = await self._record(command, content, is_last=number == len(parts) - 1)
             await self._invite([edit.new.voter for edit in edits if edit.new and edit.new.tag in plan.new_addresses])
         return newest or 0
 
-    async def _record(self, command: c.EditRoll, *, is_last: bool) -> int:
+    async def _record(self, command: c.EditRoll, content: bytes, *, is_last: bool) -> int:
         """Records one part, and returns the roll's version afterwards."""
         # The last entry of additions always changes the roll, so the next part need not wait for the tables.
         only_adds = not is_last and all(edit.old is None for edit in command.edits)
-        answer = await record_voters(self._services, self._row, command, tables=not only_adds)
+        answer = await record_voters(self._services, self._row, command, content, tables=not only_adds)
         if only_adds:
             return answer.index
         return min(answer.index, await self._services.ask(rolls.version, self._election))

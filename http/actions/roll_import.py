@@ -27,7 +27,7 @@ from ..plumbing.parse import JSON, charset, doc, encode, media_type, read_body
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election
-from .new_voters import check_franchises, group_speller, new_voter, refuse_names
+from .new_voters import check_franchises, content_without_names, group_speller, new_voter, refuse_names
 from .roll_parsing import PART_LINES, PackedUpload, UploadPart, read_packed
 from .roll_upload import Line, RollUpload
 from .voting_codes import check_keys
@@ -96,11 +96,12 @@ class RollImporter:
         already = 0
         by_block = defaultdict[int, list[RefusedLine]](list)
         for parts in _at_once(upload):
+            contents = {place: content_without_names(part.members, upload.size) for place, part in parts.items()}
             for member in (member for part in parts.values() for member in part.members):
                 member.group = member.group if member.key else spell(member.group)  # A code file has the group too.
             commands = {place: derive_id(req, user, f"mixed part {place}") if req else None for place in parts}
             found = await asyncio.gather(
-                *(self._add(user, row, commands[place], part.members) for place, part in parts.items())
+                *(self._add(user, row, commands[place], part.members, contents[place]) for place, part in parts.items())
             )
             for part, left_out in zip(parts.values(), found, strict=True):
                 await take_turn()
@@ -154,9 +155,9 @@ class RollImporter:
             return await asyncio.to_thread(in_child, read)
 
     async def _add(
-        self, user: bytes, row: queries.ElectionRow, command: bytes | None, members: list[RollMember]
+        self, user: bytes, row: queries.ElectionRow, command: bytes | None, members: list[RollMember], content: bytes
     ) -> list[RefusedLine]:
-        return await RollUpload(self._services, row, user).add(command, await self._lines(user, row, members))
+        return await RollUpload(self._services, row, user).add(command, await self._lines(user, row, members), content)
 
     async def _lines(self, user: bytes, row: queries.ElectionRow, members: list[RollMember]) -> list[Line]:
         voters = await in_turns(partial(new_voter, self._services.deps.vault), members)
@@ -170,8 +171,9 @@ def _groups(draft: ElectionDraft) -> frozenset[str]:
 
 
 def _at_once(upload: PackedUpload) -> Iterator[dict[int, UploadPart]]:
-    """The parts by their numbers, some at a time."""
+    """Yields the parts by their numbers, some at a time. The first goes alone, so that a reused key adds nobody."""
     parts = enumerate(upload.parts())
+    yield dict(islice(parts, 1))
     while some := dict(islice(parts, PARTS_AT_ONCE)):
         yield some
 

@@ -3,6 +3,7 @@
 import secrets
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 from msgspec.structs import replace
 
@@ -18,7 +19,7 @@ from ...voting.election.addresses import NOBODY
 from ...voting.identity import are_different
 from ..plumbing.problems import Refused
 from ..services import Services
-from .new_voters import FOREIGN_ID, WAS_ANOTHER, record_voters
+from .new_voters import FOREIGN_ID, WAS_ANOTHER, content_without_names, record_voters
 
 Line = tuple[RollMember, c.NewVoter]
 
@@ -39,7 +40,7 @@ class RollUpload:
     def __init__(self, services: Services, row: queries.ElectionRow, user: bytes) -> None:
         self._services, self._row, self._election, self._user = services, row, row.election, user
 
-    async def add(self, command: bytes | None, lines: Sequence[Line]) -> list[RefusedLine]:
+    async def add(self, command: bytes | None, lines: Sequence[Line], content: bytes) -> list[RefusedLine]:
         """Returns the lines that were left out. Without a `command` it only looks.
 
         The same command again adds nothing, so a repeated request continues where it stopped.
@@ -50,7 +51,7 @@ class RollUpload:
         if command is not None and lines:
             voters = [new for _, new in lines]
             addition = c.AddVoters(command, self._election, self._user, voters, distinct=_distinct(lines))
-            recorded = await record_voters(self._services, self._row, addition)
+            recorded = await record_voters(self._services, self._row, addition, content)
             if len(decode_map(recorded.public)["voters"]) == len(lines):
                 return left_out
             added_at = recorded.index
@@ -75,13 +76,14 @@ class RollUpload:
             line = next(member.line for member, _ in lines if member.id in foreign)
             raise Refused("AlreadyOnRoll", f"voter {line}: {FOREIGN_ID}")
         voters, standings = [new for _, new in lines], await self._standings(lines)
+        record = partial(self._services.record, content=content_without_names(member for member, _ in lines))
         try:
             if len(lines) == 1 and (own := standings[0].own) and own.voter == voters[0].voter:
                 edits, eid = [c.VoterEdit(None, voters[0], distinct=lines[0][0].distinct)], self._row.eid or b""
-                await self._services.record(c.EditRoll(command, self._election, self._user, edits, eid, order=order))
+                await record(c.EditRoll(command, self._election, self._user, edits, eid, order=order))
             else:
                 addition = c.AddVoters(command, self._election, self._user, voters, order, distinct=_distinct(lines))
-                await self._services.record(addition)
+                await record(addition)
         except Refused as error:  # A repeated request is not refused, although its voters are known.
             if error.refusal not in ("BadOrder", "RollChanged"):
                 raise

@@ -38,6 +38,7 @@ from ...voting.redrafting.round_limits import Affiliation, SealedCaps, with_inhe
 from ...voting.seating.contest import Contest
 from ...voting.seating.editions import CURRENT
 from ..plumbing.fields import QuestionNumber
+from ..plumbing.idempotency import claim_key
 from ..plumbing.parse import doc
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -95,6 +96,7 @@ async def draft_second_round(
     draft = await _drafted(services, row, family, body)
     election = bytes.fromhex(draft.first_round or "")
     row = await _latest_with_voters(services, family, election, draft)
+    claim_key(user)
     tried = set[bytes]()
     while len(tried) < MOST_DRAFTS:
         rounds, next_id = await services.ask(later_rounds, election)

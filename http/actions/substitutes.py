@@ -27,11 +27,10 @@ async def seat_substitute(
         raise Refused("MeetingNotBegun", "until the meeting begins, change its list of members instead")
     has_names = bool(substitute.number or substitute.name or substitute.email)
     editor = await roll_editor(services, req, user, election, has_names=has_names)
-    if not await editor.was_applied():
-        version = await services.ask(rolls.version, election)
-        if member not in await services.ask(meetings.on_roll, election):
-            raise Refused("UnknownVoter", "there is no such member on the list")
-        await editor.apply([RowChange(member, None)], [substitute], version)
+    version = await services.ask(rolls.version, election)
+    if member not in await services.ask(meetings.on_roll, election) and not await editor.was_applied():
+        raise Refused("UnknownVoter", "there is no such member on the list")
+    await editor.apply([RowChange(member, None)], [substitute], version)
     if not (added := await services.ask(meetings.added_in_place_of, election, member)):
         raise Refused("RollChanged", "the list was changed meanwhile: look at it again")
     voter, index = added

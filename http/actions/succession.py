@@ -23,7 +23,7 @@ async def pass_everything_on(services: Services, req: Request, resp: Response, u
     while not resigns:
         owned = await services.ask(committee.owned_by, user)
         batch, resigns = owned[:ELECTIONS_AT_ONCE], len(owned) <= ELECTIONS_AT_ONCE
-        command = derive_id(req, user, f"{address} {len(owned)}")
+        command = derive_id(req, user, f"{successor.hex()} {len(owned)}")
         await services.record(PassOn(command, user, successor, batch, resigns))
     own, site = (await accounts.user(user)).email, services.settings.site
     language = choose_language(req.get_header("Accept-Language") or "")

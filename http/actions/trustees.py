@@ -131,7 +131,7 @@ async def withdraw_trustee(
 ) -> InvitedList:
     await services.ask(own_election, election, user)  # Nobody else may learn whether an address is invited.
     trustee = await _named(services, election, body)
-    recorded = await services.record(c.WithdrawTrustee(command, election, user, trustee))
+    recorded = await services.record(c.WithdrawTrustee(command, election, user, trustee), content=trustee)
     if decode_map(recorded.public)["user"] != trustee:
         raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used to withdraw somebody else")
     await pass_on(services, election, user)

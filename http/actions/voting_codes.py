@@ -14,6 +14,7 @@ from ...projections.roll import code_keys
 from ...voting import commands as c
 from ...voting.codes import login_of_key
 from ...voting.cryptography.ed25519 import is_sound
+from ..plumbing.idempotency import content_of
 from ..plumbing.parse import doc
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -70,7 +71,7 @@ async def give_codes(
         signed = order, bytes.fromhex(key) if key else None
         version = row.draft_changes if row.is_meeting else None
         given = c.GiveCodes(command, election, user, keys, row.eid or b"", *signed, holders, version)
-        return await services.record(given)
+        return await services.record(given, content=content_of(keys))
 
     said = decode_map((await under_current_draft(services, row, attempt)).public)
     if said.get("command") != command:

@@ -41,6 +41,14 @@ a further organiser of that election; or, for a GET, an observer.
 KEY = "^[!-~]([ -~]{0,126}[!-~])?$"
 """An Idempotency-Key: up to 128 printable ASCII characters, without a space at the beginning or end."""
 
+RENEWED_FIELDS = frozenset(
+    (
+        *("order", "hand_orders", "signature", "eid", "basis", "check", "since", "merge", "unfinished"),
+        *("version", "roll_version", "decision_version"),
+    )
+)
+"""The fields and parameters that a retry may renew and still be the same request."""
+
 Method = TypeVar("Method", bound=Callable[..., Awaitable[Any]])
 
 
@@ -70,6 +78,10 @@ class Operation:
     so is the link in a trustee's mail. `by_api_key`: whether an API key may do this, if that differs from what `who`
     implies. `by_limited_key`: so may a key with the scope `limited`, which otherwise only reads. `by_teller`: a
     meeting's teller may do this, like an `organiser`. `stream`: what a client can ask for instead of `answer`.
+
+    A key is normally bound to the fingerprint of its first request. `key_per`: it serves once for each of these, such
+    as "person". `private_body`: the body has passwords, ballots or people, and so gets no fingerprint; the action gives
+    `Services.record` a content without them. `any_key`: the key's form is not checked, as in earlier releases.
     """
 
     id: str
@@ -86,6 +98,9 @@ class Operation:
     query: type[msgspec.Struct]
     media: tuple[str, ...] = (JSON,)
     appends: bool = False
+    key_per: str = ""
+    private_body: bool = False
+    any_key: bool = False
     current: bool = True
     limited: bool = False
     large: bool = False
@@ -115,6 +130,12 @@ class Operation:
         if self.method == "get":
             return "read", "limited", "manage"
         return ("limited", "manage") if self.by_limited_key else ("manage",)
+
+    @cached_property
+    def has_fingerprint(self) -> bool:
+        """Tells whether two requests with one key are compared by their query and body."""
+        fields = {*self.query.__struct_fields__, *getattr(self.body, "__struct_fields__", ())}
+        return self.appends and not (self.key_per or self.private_body) and not fields <= RENEWED_FIELDS
 
     @cached_property
     def answers(self) -> dict[str, Body]:
@@ -159,7 +180,7 @@ class Operation:
         if "order" in self.takes:
             yield from ("OrderMissing", "BadOrder", "OrderOutOfTurn", "OrderExpired")
         if self.appends:
-            yield from ("TooLarge", "UpgradeNeeded")
+            yield from ("TooLarge", "UpgradeNeeded", "IdempotencyKeyReused")
         if self.limited:
             yield "TooManyRequests"
         if self.large:
@@ -169,7 +190,7 @@ class Operation:
         """The checks of headers that all routes share. Raises Refused(BadParameter, NotAcceptable)."""
         if self.answers and not any(map(req.client_accepts, self.answers)):
             raise Refused("NotAcceptable", f"this answers with {' or '.join(self.answers)}")
-        key = req.get_header("Idempotency-Key") if self.appends else None
+        key = req.get_header("Idempotency-Key") if self.appends and not self.any_key else None
         if key is not None and not re.fullmatch(KEY, key):
             raise Refused("BadParameter", "an Idempotency-Key has 1 to 128 printable ASCII characters")
 

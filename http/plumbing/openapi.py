@@ -75,7 +75,8 @@ PARAMETERS: Document = {
     "IdempotencyKey": {
         "name": "Idempotency-Key",
         "in": "header",
-        "description": "The same key from the same user at the same address is recorded once.",
+        "description": "The same key from the same user at the same address is recorded once. With another request, "
+        "it is refused.",
         "schema": {"type": "string", "pattern": KEY},
     },
 }
@@ -165,7 +166,8 @@ def _operation(operation: Operation, names: dict[type, Document]) -> Document:
         "responses": _responses(operation, names),
         "security": _SECURITY.get(operation.who, [{"bearer": []}]),
     }
-    if description := f"{operation.description}\n\n{_note_on_keys(operation)}".strip():
+    reuse = operation.key_per and f"One Idempotency-Key serves once for each {operation.key_per}."
+    if description := "\n\n".join(filter(None, (operation.description, reuse, _note_on_keys(operation)))):
         found["description"] = description
     if operation.body is not None:
         found["requestBody"] = {

@@ -177,6 +177,7 @@ async def read_json(req: Request, shape: type[S], limit: int) -> S:
     body = await read_body(req, limit)
     if body and media_type(req) != JSON:
         raise Refused("WrongContentType", f"send {JSON}")
+    req.context.body = body
     return decode(shape, body or b"{}")
 
 

@@ -33,6 +33,7 @@ class Attendances(Routes):
         appends=True,
         by_code=True,
         example={"present": True},
+        key_per="member's arrival or departure",
     )
     async def attend(self, req: Request, user: bytes, election: bytes, body: OwnPresenceBody) -> MarkedView:
         """Arrive at a meeting, or leave it."""

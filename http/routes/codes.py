@@ -36,6 +36,7 @@ class VotingCodes(Routes):
         "NotOnRoll AlreadyIssued BadKey KeyReused TooLate WrongElection ProxyGiven",
         appends=True,
         long_body=True,
+        private_body=True,
     )
     async def give_codes(
         self, req: Request, user: bytes, election: bytes, body: CodesBody, order: OrderParameter = UNSET

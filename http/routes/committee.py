@@ -53,6 +53,7 @@ class Committees(Routes):
         limited=True,
         by_api_key=False,
         example={"email": "treasurer@example.org", "seat": "organiser"},
+        key_per="person and seat",
     )
     async def appoint(
         self, req: Request, resp: Response, user: bytes, election: bytes, body: SeatBody
@@ -79,6 +80,7 @@ class Committees(Routes):
         limited=True,
         by_api_key=False,
         example={"email": "teller@example.org"},
+        key_per="person",
     )
     async def appoint_teller(
         self, req: Request, resp: Response, user: bytes, election: bytes, body: TellerBody
@@ -116,7 +118,13 @@ class Committees(Routes):
         """The elections that are not over, and whose they are."""
         return await unfinished_list(self._services)
 
-    @route(f"POST {ELECTION}/hand-over", "admin", "BadAddress AddressTaken UnknownUser InAMeeting", appends=True)
+    @route(
+        f"POST {ELECTION}/hand-over",
+        "admin",
+        "BadAddress AddressTaken UnknownUser InAMeeting",
+        appends=True,
+        key_per="successor",
+    )
     async def hand_over(self, req: Request, user: bytes, election: bytes, body: SuccessorBody) -> CommitteeView:
         """Hand an election over to another organiser, in public.
 
@@ -133,6 +141,7 @@ class Committees(Routes):
         limited=True,
         by_api_key=False,
         example={"email": "successor@example.org"},
+        key_per="successor",
     )
     async def hand_everything_over(self, req: Request, resp: Response, user: bytes, body: SuccessorBody) -> None:
         """Hand all your elections and meetings, and your role, to a successor.

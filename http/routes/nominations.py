@@ -104,6 +104,8 @@ class Nominations(Routes):
         "organiser",
         "NoNominations NotOpen NominationsClosed RollEmpty MailInProgress TooManyRequests",
         status=202,
+        appends=True,
+        any_key=True,
     )
     async def mail_call(
         self, req: Request, resp: Response, user: bytes, election: bytes, body: CallMailBody
@@ -155,7 +157,13 @@ class Nominations(Routes):
         await decide_nomination(self._services, actor, nomination, body)
         return await committee_list(self._services, election)
 
-    @route(f"DELETE {ENTRY}", "organiser", "NoNominations UnknownNomination NominationsKept DraftChanged")
+    @route(
+        f"DELETE {ENTRY}",
+        "organiser",
+        "NoNominations UnknownNomination NominationsKept DraftChanged",
+        appends=True,
+        any_key=True,
+    )
     async def erase_nomination(self, req: Request, user: bytes, election: bytes, nomination: bytes) -> NominationList:
         """Erase the texts and the photo of a nomination that does not stand."""
         await erase_nomination(self._services, await organiser_of(self._services, req, user, election), nomination)
@@ -256,7 +264,7 @@ class OwnNominations(Routes):
         await propose(self._services, actor := await self._actor(req, resp, user, election, voter), body)
         return call_view(actor.call)
 
-    @route(f"PUT {OWN_ENTRY}/support", "user", SUPPORTING, by_code=True)
+    @route(f"PUT {OWN_ENTRY}/support", "user", SUPPORTING, by_code=True, appends=True, any_key=True)
     async def support_nomination(
         self,
         req: Request,
@@ -272,7 +280,7 @@ class OwnNominations(Routes):
         await step_on(self._services, actor, "support", nomination)
         return await member_list(self._services, election, actor.member, nomination)
 
-    @route(f"DELETE {OWN_ENTRY}/support", "user", SUPPORTING, by_code=True)
+    @route(f"DELETE {OWN_ENTRY}/support", "user", SUPPORTING, by_code=True, appends=True, any_key=True)
     async def retract_support(
         self,
         req: Request,
@@ -292,6 +300,8 @@ class OwnNominations(Routes):
         "user",
         f"{AS_MEMBER} UnknownNomination NominationsClosed TooManyRequests",
         by_code=True,
+        appends=True,
+        any_key=True,
     )
     async def withdraw_nomination(
         self,
@@ -313,6 +323,8 @@ class OwnNominations(Routes):
         "user",
         f"{AS_MEMBER} UnknownNomination NominationsKept DraftChanged TooManyRequests",
         by_code=True,
+        appends=True,
+        any_key=True,
     )
     async def erase_own_nomination(
         self,

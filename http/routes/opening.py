@@ -16,6 +16,7 @@ from ..actions.show_of_hands import SignedHands, open_by_hand
 from ..actions.signed_opening import PreparedOpening, open_prepared, prepare_opening
 from ..actions.texts import tidy_text
 from ..plumbing.describe import ELECTION, route
+from ..plumbing.idempotency import claim_key
 from ..plumbing.order_parameter import OrderParameter, order_in
 from ..plumbing.parse import B64, Flag, Input, Nothing, doc
 from ..plumbing.problems import Refused
@@ -115,6 +116,7 @@ class OpeningAndClosing(Routes):
             raise Refused("MalformedBody", "a show of hands is for those who are present: leave out roll_version")
         if body.hand_orders and not (body.by_hand and is_prepared):
             raise Refused("MalformedBody", "hand_orders go with by_hand and a signed opening")
+        claim_key(user)
         if body.by_hand:
             orders = list(map(bytes, body.hand_orders))
             signed = SignedHands(bytes(body.eid or b""), order_in(order), orders) if is_prepared else None
@@ -144,5 +146,8 @@ class OpeningAndClosing(Routes):
         A meeting's open vote is cancelled with it. `order` is then that for the vote.
         """
         reason = tidy_text(body.reason, "the reason")
+        if not reason:  # A reason is erasable, so its fingerprint belongs into the mail's entry.
+            claim_key(user)
         await cancel_election(self._services, req, user, election, order_in(order), mail=body.mail, reason=reason)
+        claim_key(user)
         return await election_view(self._services, election, user)

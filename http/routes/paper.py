@@ -85,6 +85,7 @@ class PaperVotes(Routes):
         appends=True,
         by_teller=True,
         example={"voters": [_MEMBER]},
+        private_body=True,
     )
     async def tick_paper_voters(
         self,
@@ -112,6 +113,7 @@ class PaperVotes(Routes):
         long_body=True,
         by_teller=True,
         example={"batches": [{"voters": [_MEMBER], "weight": 1, "group": "", "questions": [_COUNT]}]},
+        private_body=True,
     )
     async def enter_paper_ballots(
         self, req: Request, user: bytes, election: bytes, body: PaperBallotsBody, order: OrderParameter = UNSET

@@ -34,6 +34,7 @@ class Roll(Routes):
         appends=True,
         body=RollBody,
         by_limited_key=True,
+        private_body=True,
     )
     async def add_to_roll(
         self,

@@ -44,6 +44,7 @@ class Trustees(Routes):
         "NotADraft BadAddress UnknownTrustee IdempotencyKeyReused MalformedCommand",
         appends=True,
         example={"email": "tess@example.org"},
+        private_body=True,
     )
     async def withdraw_trustee(self, req: Request, user: bytes, election: bytes, body: WithdrawBody) -> InvitedList:
         """Take an invitation back, and the key with it."""

@@ -126,7 +126,14 @@ class Voters(Routes):
         wanted = Wanted(None if group is UNSET else group, status or None, _truth(took_part), _truth(has_email))
         return await voter_list(self._services, user, election, wanted, find, limit, cursor or None)
 
-    @route(f"PATCH {ELECTION}/roll/{{voter:b64(16)}}", "organiser", _EDIT_REFUSALS, appends=True, by_limited_key=True)
+    @route(
+        f"PATCH {ELECTION}/roll/{{voter:b64(16)}}",
+        "organiser",
+        _EDIT_REFUSALS,
+        appends=True,
+        by_limited_key=True,
+        private_body=True,
+    )
     async def change_voter(self, req: Request, user: bytes, election: bytes, voter: bytes, body: VoterChange) -> None:
         """Correct a voter's number, name, address, weight or group.
 
@@ -169,6 +176,7 @@ class Voters(Routes):
         appends=True,
         long_body=True,
         by_limited_key=True,
+        private_body=True,
     )
     async def change_roll(self, req: Request, user: bytes, election: bytes, body: RollChanges) -> ChangesAnswer:
         """Remove, correct and add voters in one step.
@@ -193,6 +201,7 @@ class Voters(Routes):
         f"{_EDIT_REFUSALS} BadKey MeetingNotBegun AgendaFull DraftChanged",
         example={"name": "Joon Berg", "email": "berg@example.org"},
         appends=True,
+        private_body=True,
     )
     async def seat_substitute(
         self, req: Request, user: bytes, election: bytes, voter: bytes, body: AddedVoter

@@ -344,7 +344,11 @@ class Accounts:
 
     async def _set_password(self, command: bytes, user: bytes, tag: bytes, password: str) -> None:
         hashed = await self._services.passwords.hash(prehash(password), b64(tag))
-        await self._services.record(c.ChangePassword(command, user, tag, hashed))
+        if not (await self._services.record(c.ChangePassword(command, user, tag, hashed))).new:
+            # A fingerprint of a password would be quick to guess, so a repeated request is compared through bcrypt.
+            stored = await self._stored_password(await self._ask(queries.account_by_user, user))
+            if not await self._services.passwords.check(password, stored, b64(tag)):
+                raise Refused("IdempotencyKeyReused", "this request has set another password already")
         await self.sign_out_everywhere(user, tag)
         await self._services.guesses.forgive(b64(user), SIGNED_IN)
         log.info("password changed", extra={"user": user.hex()})

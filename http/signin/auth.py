@@ -185,6 +185,7 @@ class Auth(AccountRoutes):
         appends=True,
         limited=True,
         example={"challenge": "PasteTheChallengeHere000", "code": "123456"},
+        private_body=True,
     )
     async def verify_code(self, req: Request, body: CodeEntry) -> TokenSet:
         """Enter the mailed code, and get tokens."""
@@ -217,6 +218,7 @@ class Auth(AccountRoutes):
         "CodeExpired WrongCode WeakPassword UnknownUser TooLarge IdempotencyKeyReused Overloaded",
         appends=True,
         limited=True,
+        private_body=True,
     )
     async def reset_password(self, req: Request, body: NewPassword) -> Device:
         """Set a new password with a code.
@@ -233,6 +235,7 @@ class Auth(AccountRoutes):
         "WrongCredentials WeakPassword UnknownUser Overloaded",
         appends=True,
         limited=True,
+        private_body=True,
     )
     async def change_password(self, req: Request, resp: Response, user: bytes, body: PasswordChange) -> TokenSet:
         """Set a new password with the old one."""

@@ -109,6 +109,7 @@ class Organisation(AccountRoutes):
         "PasswordNeeded WrongCredentials InvalidToken TooLarge Overloaded",
         appends=True,
         limited=True,
+        private_body=True,
     )
     async def finish_at_provider(self, req: Request, resp: Response, body: Returned) -> TokenSet:
         """Log in with the provider's answer; a new address gets an account."""

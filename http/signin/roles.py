@@ -54,7 +54,13 @@ class Roles(AccountRoutes):
         users = [await self._accounts.user(one) for one in await self._ask(people.role_holders)]
         return RoleHolders(sorted(users, key=lambda user: user.email))
 
-    @route("POST /api/roles", "admin", "BadAddress UnknownRole AddressTaken UnknownUser MalformedCommand", appends=True)
+    @route(
+        "POST /api/roles",
+        "admin",
+        "BadAddress UnknownRole AddressTaken UnknownUser MalformedCommand",
+        appends=True,
+        key_per="role",
+    )
     async def grant_role_by_address(self, req: Request, body: AddressRole) -> UserRole:
         """Give a role to whoever has this address, and mail them.
 
@@ -64,11 +70,17 @@ class Roles(AccountRoutes):
             raise Refused("UnknownRole", f"a role is one of {', '.join(ROLES)}")
         return await self.grant_role(req, await self._accounts.welcome(normal_address(body.email)), RoleBody(body.role))
 
-    @route("POST /api/users/{user:b64(16)}/roles", "admin", "UnknownRole UnknownUser MalformedCommand", appends=True)
+    @route(
+        "POST /api/users/{user:b64(16)}/roles",
+        "admin",
+        "UnknownRole UnknownUser MalformedCommand",
+        appends=True,
+        key_per="role",
+    )
     async def grant_role(self, req: Request, user: bytes, body: RoleBody) -> UserRole:
         """Give a user a role, and mail them."""
         by = req.context.user
-        recorded = await self._record(c.GrantRole(derive_id(req, by, body.role), user, body.role, by))
+        recorded = await self._record(c.GrantRole(derive_id(req, by, body.role), user, body.role, by), content=user)
         if recorded.new and body.role in WELCOMES and await self._ask(queries.account_by_user, user) is not None:
             kind, page = WELCOMES[body.role]
             address, language = (await self._accounts.user(user)).email, req.get_header("Accept-Language") or ""

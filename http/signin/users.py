@@ -71,6 +71,7 @@ class Erasure(AccountRoutes):
         status=(204, 202),
         appends=True,
         limited=True,
+        private_body=True,
     )
     async def erase_self(self, req: Request, resp: Response, user: bytes, body: EraseBody) -> ErasureWaits | None:
         """Erase one's own account and everything private about oneself.

@@ -45,6 +45,7 @@ class Vault:
         self._copy_key = hmac.digest(ring[0], b"ballot copied voter", hashlib.sha256)
         self._mixing_key = hmac.digest(ring[0], b"ballot mixed list", hashlib.sha256)
         self._link_key = hmac.digest(ring[0], b"ballot personal link", hashlib.sha256)
+        self._request_key = hmac.digest(ring[0], b"ballot request tag", hashlib.sha256)
         self._tagger = HMAC(hmac.digest(ring[0], b"ballot address tag", hashlib.sha256), SHA256())
 
     def seal(self, data: bytes, context: bytes) -> bytes:
@@ -83,6 +84,10 @@ class Vault:
     def mixing_key(self, request: bytes) -> bytes:
         """The secret that orders the voters of this request in the log. A retry gets the same one at every node."""
         return hmac.digest(self._mixing_key, request, hashlib.sha256)
+
+    def request_tag(self, message: bytes) -> bytes:
+        """Returns 16 bytes by which every node recognises a repeated request (HMAC-SHA-256, shortened)."""
+        return hmac.digest(self._request_key, message, hashlib.sha256)[:16]
 
     def mail_tag(self, claim: bytes, voter: bytes) -> bytes:
         """8 bytes in each mail, by which we recognise it if it comes back (HMAC-SHA-256, shortened)."""

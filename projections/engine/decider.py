@@ -14,16 +14,20 @@ from ...ledger.store.outages import is_connection_lost
 from ...ledger.store.vault import Vault
 from ...ledger.turns import take_turn
 from ...voting import commands as c
+from ...voting import tables as t
 from ...voting.commands import CommandError, decode_command
 from ...voting.decide import Decide, decide, reads
 from ...voting.election.api_keys import WithApiKey
+from ...voting.election.idempotency import WithIdempotencyKey
 from ...voting.election.lookalikes import has_voting_begun, match_rows, voting_rows
 from ...voting.election.meetings import CORRECTED_RULES_SINCE
 from ...voting.election.rounds import RulesFixed
 from ...voting.leader.checks import Checked
+from ...voting.leader.idempotency import check_key
 from ...voting.leader.key_scope import decide_with_key
 from ...voting.leader.leading_rounds import Family, decide_in_family, family_rows
 from ...voting.state import Change, Place
+from ..db.idempotency import binding_of
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..erasure.erasing import Erasures
@@ -42,6 +46,10 @@ class PreparedCommand:
     command: c.Command
     api_key: WithApiKey | None = None
     """Its wrapper, if a script sent it."""
+    idempotency: WithIdempotencyKey | None = None
+    """Its wrapper, if its request has an Idempotency-Key."""
+    stored_salt: bytes | None = None
+    """That of the entry which bound this key, once it is applied."""
     family: Family | None = None
     """The election's other rounds, if the decision depends on them."""
     ballot_check: LeaderCheck | None = None
@@ -53,9 +61,17 @@ class PreparedCommand:
 def _decode(data: bytes) -> PreparedCommand:
     """Raises CommandError."""
     command = decode_command(data)
+    idempotency = None
+    api_key = None
+    if isinstance(command, WithIdempotencyKey):
+        idempotency = command
+        command = decode_command(command.request)
     if isinstance(command, WithApiKey):
-        return PreparedCommand(decode_command(command.request), api_key=command)
-    return PreparedCommand(command)
+        api_key = command
+        command = decode_command(command.request)
+    if isinstance(command, WithIdempotencyKey):
+        raise CommandError("an Idempotency-Key must be the outermost wrapper")
+    return PreparedCommand(command, api_key, idempotency)
 
 
 class CommandDecider:
@@ -99,6 +115,11 @@ class CommandDecider:
         if isinstance(command, c.OpenByHand) and command.opening:
             command = command.opening
         places = []
+        if wrapper := prepared.idempotency:
+            places.append(t.IdempotencyKey.place(wrapper.key))
+            if not wrapper.omits_voters:
+                binding = await binding_of(reader, PrivateReader(self._vault, skips_lost=True), wrapper.key)
+                prepared.stored_salt = binding.salt if binding else None
         if isinstance(command, c.AddVoters | c.EditRoll):
             await self.view.load(lane, voting_rows(command.election))
             has_begun = has_voting_begun(self.view, command.election)
@@ -126,6 +147,8 @@ class CommandDecider:
         except CommandError as error:
             return Refusal("MalformedCommand", str(error))
         decision = self._ask_rule_book(prepared, now_us, cluster_version)
+        if prepared.idempotency:
+            decision = check_key(self.view, prepared.idempotency, prepared.command, decision, prepared.stored_salt)
         if isinstance(decision, Refusal | Known):
             return decision
         if prepared.takes_others:

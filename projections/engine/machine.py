@@ -87,10 +87,11 @@ class ElectionMachine:
 
     def version_needed(self, command: bytes, events: Sequence[NewEvent] = ()) -> int:
         try:
-            asked = self._decider.prepared(command).command
+            prepared = self._decider.prepared(command)
         except CommandError:
             return 1  # Every version refuses it.
-        messages = [asked, *(new.event for new in events if isinstance(new, Happening))]
+        commands = filter(None, (prepared.command, prepared.idempotency))
+        messages = [*commands, *(new.event for new in events if isinstance(new, Happening))]
         return max([*map(version_needed, messages), *(new.since for new in events)])
 
     def checked(self, commands: Sequence[bytes]) -> None:

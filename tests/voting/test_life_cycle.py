@@ -39,6 +39,6 @@ def test_events_lead_to_the_states_that_they_declare_and_to_no_others():
 
 
 def test_every_command_has_a_decision_and_every_command_and_event_is_in_its_index():
-    assert set(commands.Command.__subclasses__()) == set(DECISIONS)
+    assert set(commands.Command.__subclasses__()) == {*DECISIONS, commands.WithIdempotencyKey}
     assert all(getattr(commands, kind.__name__) is kind for kind in DECISIONS)
     assert all(getattr(events, kind.__name__) is kind for kind in events.KINDS.values())

@@ -70,6 +70,30 @@ async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(c
     assert shown["closes_at"][:16] == later.isoformat()[:16]
 
 
+@pytest.mark.parametrize(
+    ("reason", "words"), [("A typo.", "1 invitation sent"), ("Two typos.", "What you changed since was not sent.")]
+)
+async def test_after_a_lost_answer_only_the_same_correction_is_reported_as_sent(club, console, reason, words):
+    election = await club.town.open_for(["lost@next.example"], closes_at=in_days(2).isoformat())
+
+    async def lose_the_answer(route):
+        await route.fetch()
+        await route.abort()
+
+    async with console.at(f"{b64(election)}/reissue") as sue:
+        page = sue.page
+        await press(page, "Review")
+        await page.get_by_label("What was wrong?").fill("A typo.")
+        await page.route("**/reissue", lose_the_answer)
+        await press(page, "Send the corrected vote")
+        await says(page, "No connection")
+        await page.unroute("**/reissue")
+        await page.get_by_label("What was wrong?").fill(reason)
+        await press(page, "Send the corrected vote")
+        await says(page, words)
+        await look(page, "correction-repeated")
+
+
 async def test_a_vote_that_is_secret_from_the_server_is_corrected_in_one_step(club):
     email = "secret@next.example"
 

@@ -17,6 +17,7 @@ class NamedVotes(Routes):
         status=(201, 200),
         appends=True,
         by_code=True,
+        private_body=True,
     )
     async def cast_named_ballot(
         self, req: Request, resp: Response, user: bytes, election: bytes, body: NamedBallotBody

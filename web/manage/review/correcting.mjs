@@ -7,6 +7,7 @@ import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
+import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
 import { correctionBody } from "../draft/draft.mjs";
 import { Form } from "../form.mjs";
@@ -122,6 +123,11 @@ export class Correcting extends Component {
       this.#key = crypto.randomUUID();
       // If only the opening failed, the corrected draft shows what it lacks.
       const { replaced_by: replacement } = await api.get(path);
+      if (error.refusal === "IdempotencyKeyReused") {
+        // The correction was edited after its answer got lost. If the first one took effect, this one did not.
+        if (!replacement) return this.#replace();
+        throw new Stopped(t("reissue.sent.earlier"));
+      }
       if (!replacement || error.refusal === "CannotReissue") throw error;
       return api.get(`/api/elections/${replacement}`);
     }

@@ -21,6 +21,7 @@ class Credentials(Routes):
         appends=True,
         by_code=True,
         example={"blinded": "PasteTheBlindedBytesHere", "refresh_token": "PasteTheRefreshTokenHere"},
+        private_body=True,
     )
     async def issue_credential(
         self, req: Request, resp: Response, user: bytes, election: bytes, body: CredentialBody

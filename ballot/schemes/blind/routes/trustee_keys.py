@@ -34,6 +34,7 @@ class Keys(Routes):
         status=(201, 200),
         appends=True,
         by_trustee_link=True,
+        private_body=True,
     )
     async def release_trustee_key(
         self, resp: Response, user: bytes, election: bytes, body: ReleaseBody

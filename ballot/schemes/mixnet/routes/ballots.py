@@ -16,6 +16,7 @@ class MixBallots(Routes):
         status=(201, 200),
         appends=True,
         by_code=True,
+        private_body=True,
     )
     async def cast_mix_ballot(
         self, req: Request, resp: Response, user: bytes, election: bytes, body: MixBallotBody

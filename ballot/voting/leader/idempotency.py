@@ -1,0 +1,80 @@
+"""The leader binds an `Idempotency-Key` to its first request, and refuses it with any other.
+
+A fingerprint stays in the log for ever, so it must not confirm erased data, even to a holder of the data key. It is
+therefore salted with the salt of the command's private part, which erasure deletes. A list of voters is stored in many
+parts, so its fingerprint has the voters' ids in place of their names.
+"""
+
+import hmac
+from collections.abc import Sequence
+from typing import cast
+
+from msgspec.structs import replace
+
+from ...ledger.decision import Decision, Known, Refusal
+from ...ledger.format.frame import frame
+from .. import commands as c
+from .. import tables as t
+from ..election.book import Happening
+from ..election.idempotency import TAG_BYTES, WithIdempotencyKey, with_fingerprint
+from ..election.roll import VotersAdded
+from ..state import View
+from .leading_rounds import PENDING
+
+KEY_REUSED = Refusal(
+    "IdempotencyKeyReused", "this Idempotency-Key was used for another request, or for data that was erased since"
+)
+
+
+def fingerprint(content: bytes, salt: bytes, voters: Sequence[bytes] = ()) -> bytes:
+    return hmac.digest(salt, frame("request", content, *voters), "sha256")[:TAG_BYTES]
+
+
+def check_key(
+    view: View, wrapper: WithIdempotencyKey, command: c.Command, decision: Decision, stored_salt: bytes | None
+) -> Decision:
+    """Returns the `decision` about the wrapped command with its fingerprint, or refuses a key that is reused.
+
+    `stored_salt` is that of the entry that bound the key: empty if it has none, and None until that entry is applied.
+    """
+    binding = view.get(t.IdempotencyKey, wrapper.key)
+    if binding is None:
+        if isinstance(decision, Refusal | Known) or not decision:
+            return decision
+        return _bind(view, wrapper, command, cast("list[Happening]", list(decision)))
+    if wrapper.omits_voters:
+        expected = fingerprint(wrapper.content, b"", _voter_ids(view, command))
+    elif stored_salt is None:
+        return Refusal(PENDING, "a request with this Idempotency-Key is being recorded: try again")
+    else:
+        expected = fingerprint(wrapper.content, stored_salt)
+    return decision if binding.fingerprint == expected else KEY_REUSED
+
+
+def _bind(view: View, wrapper: WithIdempotencyKey, command: c.Command, events: list[Happening]) -> list[Happening]:
+    """Puts the fingerprint into the event whose private part salts it, or else into the last one."""
+    place = -1
+    salt = b""
+    voters = []
+    if wrapper.omits_voters:
+        voters = _voter_ids(view, command, events)
+    elif private_places := [place for place, event in enumerate(events) if event.private is not None]:
+        place = private_places[0]
+        salt = events[place].salt or wrapper.salt
+        events[place] = replace(events[place], salt=salt)
+    events[place] = with_fingerprint(events[place], wrapper.key, fingerprint(wrapper.content, salt, voters))
+    return events
+
+
+def _voter_ids(view: View, command: c.Command, events: Sequence[Happening] = ()) -> list[bytes]:
+    """Returns the id that each voter's spelling has once `events` are recorded. It is empty for one who is left out."""
+    if not isinstance(command, c.AddVoters | c.EditRoll):
+        return []
+    additions = [new.event for new in events if isinstance(new.event, VotersAdded)]
+    added = {voter for addition in additions for voter, _ in addition.voters}
+    new_ids = {new.tag: new.voter for new in command.voters if new.tag and new.voter in added}
+    ids = []
+    for new in command.voters:
+        row = view.get(t.VoterTag, command.election, new.tag)
+        ids.append(row.voter if row else new_ids.get(new.tag, b""))
+    return ids

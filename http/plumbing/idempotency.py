@@ -1,0 +1,100 @@
+"""Describes a request with an `Idempotency-Key` to the leader, which refuses the key with any other request."""
+
+import json
+import secrets
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from functools import cached_property
+from hashlib import sha256
+
+import msgspec
+from falcon.asgi import Request
+
+from ...ledger.format.entry import SALT_BYTES
+from ...ledger.format.frame import frame
+from ...ledger.store.vault import Vault
+from ...voting import commands as c
+from ...voting.election.idempotency import WithIdempotencyKey
+from .describe import RENEWED_FIELDS, Operation
+
+HEADER = "Idempotency-Key"
+
+
+class KeyedRequest:
+    """A request that has the header. Its key counts once it calls `claim_key`, as `derive_id` does."""
+
+    def __init__(self, req: Request, operation: Operation, vault: Vault) -> None:
+        self._req = req
+        self._operation = operation
+        self._vault = vault
+        self.user: bytes | None = None
+        self.is_checked = False
+        """Whether the leader has found that no other request has used the key."""
+        self.is_bound = False
+        """Whether the log has its fingerprint, so that its further commands need none."""
+
+    @property
+    def has_fingerprint(self) -> bool:
+        return self.user is not None and self._operation.has_fingerprint
+
+    @cached_property
+    def key(self) -> bytes:
+        return self._vault.request_tag(frame("key", derive_id(self._req, self.user or b"")))
+
+    @cached_property
+    def content(self) -> bytes:
+        parts = [self._req.params, json.loads(self._req.context.get("body") or b"{}")]
+        fields = [{name: value for name, value in part.items() if name not in RENEWED_FIELDS} for part in parts]
+        return self._content_tag(self.key, json.dumps(fields, sort_keys=True).encode())
+
+    def wrap(self, command: c.Command, encoded: bytes, content: bytes | None) -> WithIdempotencyKey | None:
+        """Returns the command with what the leader compares, if anything. `content` is as in `Services.record`."""
+        salt = secrets.token_bytes(SALT_BYTES)
+        if content is not None:
+            key = self._vault.request_tag(frame("key", c.natural_key(command) or b""))
+            omits_voters = isinstance(command, c.AddVoters | c.EditRoll)
+            return WithIdempotencyKey(key, self._content_tag(key, content), salt, omits_voters, encoded)
+        if self.has_fingerprint and not self.is_bound:
+            return WithIdempotencyKey(self.key, self.content, salt, False, encoded)
+        return None
+
+    def _content_tag(self, key: bytes, content: bytes) -> bytes:
+        return self._vault.request_tag(frame("content", key, content))
+
+
+keyed_request: ContextVar[KeyedRequest | None] = ContextVar("keyed_request", default=None)
+"""The request that is being answered, if it has the header."""
+
+
+@contextmanager
+def using_key(req: Request, operation: Operation, vault: Vault) -> Iterator[KeyedRequest | None]:
+    request = KeyedRequest(req, operation, vault) if operation.appends and req.get_header(HEADER) else None
+    token = keyed_request.set(request)
+    try:
+        yield request
+    finally:
+        keyed_request.reset(token)
+
+
+def content_of(*values: object) -> bytes:
+    """Hashes what a command was made from, for `Services.record`. Give it ids in place of names and addresses."""
+    return sha256(msgspec.json.encode(values, order="sorted")).digest()
+
+
+def claim_key(user: bytes) -> None:
+    """Makes the leader check the request's key, from its next command on."""
+    if (request := keyed_request.get()) and request.user is None:
+        request.user = user
+
+
+def derive_id(req: Request, user: bytes, part: str = "") -> bytes:
+    """Returns 16 bytes for a command or new object: the same for the same user, route and Idempotency-Key.
+
+    A request without that header gets a random key, so it too derives the same id each time. The id is public and a key
+    can be guessed, so `part` must not contain an address.
+    """
+    claim_key(user)
+    key = req.get_header(HEADER) or str(req.context.setdefault("random_key", secrets.token_hex(16)))
+    fields = (user, req.method.encode(), req.path.encode(), key.encode(), part.encode())
+    return sha256(b"".join(sha256(field).digest() for field in fields)).digest()[:16]
