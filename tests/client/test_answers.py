@@ -143,7 +143,7 @@ def test_votes_that_are_not_allowed_are_refused_with_the_cause(question: Questio
 def test_lists_are_shown_with_their_people_and_repeated_marks_with_their_number() -> None:
     lines = show_question(CLOSED_LIST)
     assert lines[1:6] == ["   4 Harbour:", "       Bo", "       Ada", "   5 Meadow:", "       Cy"]
-    assert "     A list needs at least 1/20 of all votes." in lines
+    assert "     A list needs at least 1/20 of all votes, without blank ballots." in lines
     assert show_question(OPEN_LIST)[1:4] == ["     Harbour:", "   2   Bo", "   1   Ada"]
     assert show_answer(CLOSED_LIST, [4]) == ["Meadow (5)"]
     assert show_answer(OPEN_LIST, [0, 0, 2]) == ["Ada (1) \N{MULTIPLICATION SIGN}2", "Cy (3)"]

@@ -55,7 +55,7 @@ def test_each_list_has_its_seats_holders_and_reserves_and_a_successor_comes_from
         "A declined.",
         "C takes the place of A.",
         "Seats are shared by the D\N{RIGHT SINGLE QUOTATION MARK}Hondt method.",
-        "Threshold: at least 5% of all votes. Not reached by list F.",
+        "Threshold: at least 5% of all votes, without blank ballots. Not reached by list F.",
         "Votes \N{EN DASH} list ABCD: 520 (52.1%) · list E: 430 (43%) · list F: 49 (4.9%)",
         "Filling the seats that are still vacant takes a new election.",
     ]
@@ -66,8 +66,11 @@ def test_each_list_has_its_seats_holders_and_reserves_and_a_successor_comes_from
     [
         (closed("AB CD", [4, 2], seats=2, larger_first=True), "The greater number of votes decided for list AB."),
         (closed("A CD", [4, 2], seats=2), "list A and list CD had equal claims to a seat. No candidate was left"),
-        (closed("A B", [20, 2], threshold="1/10"), "Threshold: at least 10% of all votes. Not reached by list B."),
-        (closed("A B", [20, 2], threshold=">1/3"), "Threshold: more than 1/3 of all votes."),
+        (
+            closed("A B", [20, 2], threshold="1/10"),
+            "Threshold: at least 10% of all votes, without blank ballots. Not reached by list B.",
+        ),
+        (closed("A B", [20, 2], threshold=">1/3"), "Threshold: more than 1/3 of all votes, without blank ballots."),
         (closed("A B", [2, 2]), "list A and list B were tied. The lot fell to list"),
         (closed("A B", [2, 2], ties="decide"), "Not decided yet between list A and list B (seats: 1)."),
         (closed("A B", [2, 2], [ruling("tie", "AB", "B")], ties="decide"), "and list B was decided for list B."),
@@ -160,3 +163,10 @@ def test_the_audit_names_the_lists_of_a_ruling_as_the_result_does():
     tie = RulingReport(7, 0, "tie", ["A", "B"], ["B"], False, "", "")
     line = _ruling_line(tie, closed("A B", [2, 2], ties="decide"))
     assert line.endswith("The tie between list A and list B was decided for list B.")
+
+
+def test_names_with_commas_are_separated_by_semicolons():
+    people = ["Martin, Thomas", "Paul, Simon", "Frank, Anna", "Kai"]
+    rules = {"lists": [{"name": "Red", "candidates": people}], "formula": "dhondt", "exhausted": "vacant", "seats": 2}
+    record = recorded(contest(Question("?", "closed_list", people, 1, rules), [((4,), 1)]))
+    assert "Martin, Thomas; Paul, Simon. Reserves, in order: Frank, Anna; Kai." in told(record)

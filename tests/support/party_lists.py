@@ -21,6 +21,14 @@ def list_question(method, lists, max_choices=1, text="?", **rules):
     )
 
 
+def long_lists(method, max_choices=1, text="?", **rules):
+    """Returns a question with 1,000 people on 20 lists. The last is Zoë Østby on "List 19"."""
+    people = [*(f"Person {number}" for number in range(999)), "Zoë Østby"]
+    lists = [{"name": f"List {number}", "candidates": people[50 * number :][:50]} for number in range(20)]
+    rules = {"formula": "dhondt", "exhausted": "vacant", "lists": lists} | rules
+    return Question(text, method, people, max_choices, rules)
+
+
 def random_list_question(rng, method, text="?", names=None):
     """Returns a valid question with short lists, so that they often run out."""
     while True:

@@ -6,6 +6,7 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
 from tests.stories.people import look, press, says
+from tests.support.party_lists import long_lists
 from tests.support.waiting import PATIENCE_S
 from tests.web.polls import cast
 from tests.web.shots import SMALL
@@ -86,7 +87,7 @@ async def test_long_lists_are_folded_and_offer_nobody_who_has_withdrawn(polls):
         page = await polls.enter(context, email, f"{polls.url}/vote/#{b64(election)}")
         await expect(page.get_by_role("spinbutton")).to_have_count(0)
         await expect(page.locator("#question-2 .empty-list")).to_have_count(1)
-        await page.locator("#question-0 summary").first.tap()
+        await page.locator("#question-0 .open-list summary").first.tap()
         await expect(page.get_by_role("spinbutton")).to_have_count(18)
         await page.get_by_role("spinbutton", name="Person 20").fill("\N{ARABIC-INDIC DIGIT FOUR}0")
         await expect(page.locator("#question-0 summary .tag")).to_contain_text("40")
@@ -94,6 +95,28 @@ async def test_long_lists_are_folded_and_offer_nobody_who_has_withdrawn(polls):
         await expect(page.locator(".votes-left")).to_be_in_viewport()
         await look(page, "long-lists")
     await polls.town.organiser.cancel(election)
+
+
+async def test_a_voter_finds_the_last_of_a_thousand_candidates_and_keeps_her_other_marks(polls):
+    town = polls.town
+    email = next(polls.emails)
+    election = await town.open_for(
+        [email], [long_lists("open_list", 3, "Senate"), long_lists("closed_list", 1, "Council")]
+    )
+    async with polls.phone(**SMALL) as context:
+        page = await polls.enter(context, email, f"{polls.url}/vote/#{b64(election)}")
+        for words, name in (("person 998", "Person 998"), ("ostby, zoe", "Zoë Østby")):
+            await page.fill("#search-0", words)
+            await expect(page.get_by_role("spinbutton")).to_have_value("")
+            await page.get_by_role("button", name=f"One more vote for {name}").tap()
+        await page.fill("#search-1", "ZOE")
+        await page.keyboard.press("Enter")
+        await page.get_by_role("radio", name="List 19").check()
+        await look(page, "list-search")
+        await page.tap("button.main")
+        await cast(page)
+    await town.organiser.close(election)
+    assert await votes_of(town, election) == [{998: 1, 999: 1}, {1019: 1}]
 
 
 async def test_totals_on_paper_may_exceed_the_number_of_papers(town, console):

@@ -21,6 +21,8 @@ let messages = {};
 let plurals = new Intl.PluralRules("en");
 
 let language = "en";
+/** It is kept, because making one takes far longer than using it. @type {Intl.NumberFormat | undefined} */
+let numberFormat;
 
 /** The language spoken now, as in `LANGUAGES`. */
 export const currentLanguage = () => language;
@@ -70,6 +72,7 @@ export function speak(wanted, areas) {
 async function changeMessages(wanted, areas) {
   messages = Object.assign({}, ...(await askWords(wanted, areas)));
   language = wanted;
+  numberFormat = undefined;
   plurals = new Intl.PluralRules(wanted === "pt" ? "pt-PT" : wanted); // In Brazil, zero is singular.
   document.documentElement.lang = wanted;
   document.documentElement.dir = RIGHT_TO_LEFT.includes(wanted) ? "rtl" : "ltr";
@@ -97,7 +100,10 @@ export function parts(key, values = {}) {
 
 /** Amid words that run from right to left, a text keeps its own direction, and its full stop its side. */
 function shown(value) {
-  if (typeof value === "number") return value.toLocaleString(locale(), { maximumFractionDigits: 9 });
+  if (typeof value === "number") {
+    numberFormat ??= new Intl.NumberFormat(locale(), { maximumFractionDigits: 9 });
+    return numberFormat.format(value);
+  }
   return typeof value === "string" && RIGHT_TO_LEFT.includes(language) ? `\u2068${value}\u2069` : value;
 }
 

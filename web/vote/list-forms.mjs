@@ -2,15 +2,17 @@
 // The ballot for lists and cumulative votes. `loadForms` in question.mjs loads it only for a vote that has them.
 
 import { listNumbers, listsOf, membersOf, perCandidate } from "../lib/counting/list-rules.mjs";
+import { MAX_OPTIONS } from "../lib/definitions/size.mjs";
 import { asWritten, choice } from "../ui/components.mjs";
 import { locale, parts, plainDigits, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { formOf, givesSeveral, unmarked } from "./answers.mjs";
+import { matchesOn, searchField, searchWords } from "./list-search.mjs";
 import { about, hint, named, nobody } from "./question.mjs";
 
 /**
  * @typedef {import("./question.mjs").Asked & {shown: number[]}} Asked
- * @typedef {{name: string, mark: number, people: number[]}} ShownList
+ * @typedef {{name: string, mark: number, people: number[], matches?: number[]}} ShownList During a search, only its matches are drawn.
  */
 
 /** With more candidates than this, each list is folded. */
@@ -22,14 +24,25 @@ const ARROW_STEPS = { ArrowUp: 1, ArrowDown: -1 };
 
 /** @param {Asked} asked */
 export function listForm(asked) {
-  const { question, shown } = asked;
   const lists = shownLists(asked);
+  if (asked.question.options.length + lists.length <= MAX_OPTIONS) return choices(asked, lists);
+  const words = searchWords(asked);
+  if (words.length) for (const list of lists) list.matches = matchesOn(asked, list, words);
+  const found = words.length ? lists.flatMap(({ matches }) => matches).length : undefined;
+  return html`${searchField(asked, found)} ${choices(asked, lists)}`;
+}
+
+/** @param {Asked} asked @param {ShownList[]} lists */
+function choices(asked, lists) {
+  const { question, shown } = asked;
   if (formOf(question) === "list")
     return html`${lists.map((list) => closedList(asked, list))} ${nobody(asked, "radio")}`;
   const line = givesSeveral(question) ? stepper : personChoice;
   /** @param {number[]} people */
   const lines = (people) => people.map((person) => line(asked, person));
-  const candidates = lists.length ? lists.map((list) => openList(asked, list, lines(list.people))) : lines(shown);
+  const candidates = lists.length
+    ? lists.map((list) => openList(asked, list, lines(list.matches ?? list.people)))
+    : lines(shown);
   return givesSeveral(question)
     ? html`<div class="steppers">${candidates} ${votesLeft(asked)}</div> ${nobody(asked, "checkbox")}`
     : html`${candidates} ${nobody(asked, "radio")}`;
@@ -73,12 +86,16 @@ const personChoice = (asked, person) =>
 const emptyList = () => html`<p class="hint empty-list">${t("vote.list.empty")}</p>`;
 
 /** @param {Asked} asked @param {ShownList} list */
-function closedList(asked, { name, mark, people }) {
+function closedList(asked, { name, mark, people, matches }) {
   const { question, shown } = asked;
-  const lines = people.map((person) => html`<li>${named(question, person)}${hint(about(question, person))}</li>`);
+  if (matches?.length === 0) return nothing;
+  const lines = (matches ?? people).map(
+    (person) =>
+      html`<li value=${people.indexOf(person) + 1}>${named(question, person)}${hint(about(question, person))}</li>`,
+  );
   const names = html`<ol>${lines}</ol>`;
   const folded = html`<details><summary>${t("vote.list.people", { count: people.length })}</summary>${names}</details>`;
-  const members = shown.length > MOST_UNFOLDED ? folded : names;
+  const members = shown.length > MOST_UNFOLDED && !matches ? folded : names;
   return html`<div class="closed-list">
     ${singleChoice(asked, mark, html`<strong>${asWritten(name)}</strong>`)}
     ${people.length ? members : emptyList()}
@@ -86,10 +103,10 @@ function closedList(asked, { name, mark, people }) {
 }
 
 /** @param {Asked} asked @param {ShownList} list @param {unknown[]} lines */
-function openList(asked, { name, mark, people }, lines) {
+function openList(asked, { name, mark, people, matches }, lines) {
   const { question, marks, shown } = asked;
   const offersList = Boolean(question.rules.list_votes);
-  if (!people.length && !offersList) return nothing;
+  if (matches ? !matches.length : !people.length && !offersList) return nothing;
   const count = [mark, ...people].reduce((sum, entry) => sum + votesFor(marks, entry), 0);
   const total = count ? html`<span class="tag">${t("vote.given", { count })}</span>` : nothing;
   const heading = html`<h3>${asWritten(name)}</h3> ${total}`;
@@ -97,7 +114,7 @@ function openList(asked, { name, mark, people }, lines) {
     ${offersList ? singleChoice(asked, mark, parts("vote.list.only", { name: asWritten(name) })) : nothing}
     ${people.length ? lines : emptyList()}
   </div>`;
-  return shown.length > MOST_UNFOLDED
+  return shown.length > MOST_UNFOLDED && !matches
     ? html`<details class="open-list"><summary>${heading}</summary>${entries}</details>`
     : html`<div class="open-list"><div class="list-heading">${heading}</div>${entries}</div>`;
 }

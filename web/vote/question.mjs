@@ -51,6 +51,7 @@ export function questionView(given) {
       <h2 id="${id}-text"><bdi>${question.text}</bdi></h2>
       ${fullText(question.fullText)}
       <p class="hint" id="${id}-rule">${rule({ ...asked, question: given.question })}</p>
+      ${traitsOf(question.method).hasLists ? foldedRules(given) : nothing}
       ${withdrawn.length ? notice({ kind: "warn", text: parts("vote.withdrawn", { names: asWritten(withdrawn.join(", ")) }) }) : nothing}
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
       ${needsListForms(question) ? listForms.listForm(asked) : FORMS[answers.formOf(question)](asked)}
@@ -63,8 +64,13 @@ function rule({ question, shown, inMeeting }) {
   if (traitsOf(question.method).isMotion || isYesNo(question)) return conditions(question, inMeeting);
   const how = needsListForms(question) ? listForms.listInstruction(question) : instruction(question, shown);
   const count = question.rules?.seats;
-  return `${count > 1 ? t("vote.seats", { count }) : ""} ${how} ${conditions(question, inMeeting)}`.trim();
+  const rules = traitsOf(question.method).hasLists ? "" : conditions(question, inMeeting);
+  return `${count > 1 ? t("vote.seats", { count }) : ""} ${how} ${rules}`.trim();
 }
+
+/** Folds the rules of lists away, because they would fill a phone's screen. @param {Asked} asked */
+const foldedRules = ({ question, inMeeting }) =>
+  html`<details class="hint"><summary>${t("vote.list.rules")}</summary><p>${conditions(question, inMeeting)}</p></details>`;
 
 function instruction(question, shown) {
   const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);

@@ -82,7 +82,10 @@ def phrase(key: str, /, **values: Value) -> Phrase:
 
 
 def listed(items: Iterable[Value], separator: str = "") -> Enumeration:
-    return Enumeration(list(items), separator)
+    """Enumerates the items, with semicolons in place of commas if a name has one."""
+    values = list(items)
+    has_comma = any(isinstance(value, str) and "," in value for value in values)
+    return Enumeration(values, "; " if has_comma and separator in ("", ", ") else separator)
 
 
 def state(role: StatementRole, topic: StatementTopic, first: Phrase, *more: Phrase) -> ResultStatement:

@@ -12,6 +12,7 @@ from ..definitions.definition import MAX_NAME, MAX_OPTIONS, check_questions
 from ..definitions.exact_half import without_exact_half
 from ..definitions.looks import check_apart, check_looks
 from ..definitions.question import DefinitionError, checking
+from ..definitions.size import check_count
 from .ballot import (
     DraftCandidacy,
     candidacies_in,
@@ -94,6 +95,8 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
     if contest.unstated_limits is not None and (contest.continues is None or contest.nominations):
         raise DefinitionError("only a further round without nominations has unstated_limits", field="/unstated_limits")
     _check_method(contest)
+    if candidates and not contest.has_lists:
+        check_count(len(candidates))
     if contest.yes_no and not contest.if_unopposed:
         raise DefinitionError("yes_no needs if_unopposed, and that of nominees goes into nominations", field="/yes_no")
     if contest.nominations or contest.unopposed:

@@ -13,6 +13,7 @@ from ..counting.seat_rules import SeatLimit, is_about_things, limits_of, read_ru
 from ..counting.traits import traits_of
 from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
 from ..definitions.question import DefinitionError, Question, Rules
+from ..definitions.size import MAX_LIST_PEOPLE
 from ..descriptions import doc
 
 MAX_DETAILS, MAX_DETAIL = 8, 90
@@ -112,7 +113,11 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
 
     text: str
     method: Annotated[str, doc("As in a question. By default `irv` for one seat and `stv` for more.")] = ""
-    candidates: Annotated[list[DraftCandidate], Meta(max_length=MAX_OPTIONS)] = []
+    candidates: Annotated[
+        list[DraftCandidate],
+        Meta(max_length=MAX_LIST_PEOPLE),
+        doc(f"At most {MAX_OPTIONS}, unless they stand on lists."),
+    ] = []
     id: Annotated[Key, doc("Unique within the draft. The server gives one if it is left out.")] = ""
     max_choices: Annotated[
         int,

@@ -72,7 +72,7 @@ def _list_rules(question: Question) -> Iterator[str]:
     if formula := _FORMULA_NAMES.get(str(rules.get("formula"))):
         yield f"The lists get seats in proportion to their votes ({formula})."
     if threshold := rules.get("threshold"):
-        yield f"A list needs {_share('threshold', str(threshold))} of all votes."
+        yield f"A list needs {_share('threshold', str(threshold))} of all votes, without blank ballots."
     if exhausted := rules.get("exhausted"):
         fate = "stay empty" if exhausted == "vacant" else "at the count go to the other lists"
         yield f"Seats that a list cannot fill {fate}."

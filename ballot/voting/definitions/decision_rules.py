@@ -1,5 +1,5 @@
 """Recognises the rules that earlier versions do not know. A definition that is too new for 0.3 says `decision_rules`,
-and one that is too new for 0.4 or 0.5 says `rules_version`.
+and one that is too new for a later release says `rules_version`.
 So those answer "written by a newer version", and not "wrong".
 """
 
@@ -11,13 +11,14 @@ import msgspec
 from ..counting.seat_rules import SEAT_RULES, SeatLimit
 from ..counting.traits import traits_of
 from .question import About, Question
+from .size import LONG_LISTS_SINCE, has_long_lists
 
 SHORT_STATEMENT = 2000
 """Version 0.3 takes no more characters about an option."""
 _NEWER_RULES = frozenset(
     (*SEAT_RULES, "min_yes", "abstention_ceiling", "quota_required", "unranked", "default_option", "points")
 )
-RULES_VERSION = 7
+RULES_VERSION = 9
 _RULES_OF_6 = frozenset(("conditions", "none_of_these_eliminated", "reserves", "seat_names", "things"))
 
 
@@ -58,7 +59,9 @@ def needs_version_6(question: Question | _Question) -> bool:
     )
 
 
-def rules_version_of(questions: Sequence[Question | _Question]) -> int | msgspec.UnsetType:
+def rules_version_of(questions: Sequence[Question]) -> int | msgspec.UnsetType:
+    if has_long_lists(questions):
+        return LONG_LISTS_SINCE
     if any("half_suffices" in question.rules for question in questions):
         return 7
     return 6 if any(map(needs_version_6, questions)) else msgspec.UNSET

@@ -36,16 +36,14 @@ from .question import About as About
 from .question import DefinitionError as DefinitionError
 from .question import Question as Question
 from .question import checking
+from .size import LONG_LISTS_SINCE, check_figures, check_size, has_long_lists
+from .size import MAX_FIGURES as MAX_FIGURES
+from .size import MAX_OPTIONS as MAX_OPTIONS
 from .unopposed import Unopposed
 from .way import SignedWay
 
 VERSION = 1
 MAX_QUESTIONS = 50
-MAX_OPTIONS = 200
-MAX_FIGURES = 200_000
-"""The limit for the sum of the squares of the numbers of candidates. A result has about that many numbers, and must fit
-into one entry.
-"""
 MAX_TITLE = 200
 MAX_TEXT = 2000
 MAX_ABOUT = 12_000
@@ -196,13 +194,7 @@ def check_questions(questions: Sequence[Question]) -> None:
     for number, question in enumerate(questions, 1):
         with checking(f"/questions/{number - 1}", f"question {number}"):
             _check_question(question)
-    if (figures := sum(len(question.candidates) ** 2 for question in questions)) > MAX_FIGURES:
-        detail = f"the squares of their numbers may add up to {MAX_FIGURES}, not {figures}"
-        raise DefinitionError(
-            f"the questions have too many options together for one count: {detail}",
-            cause="count_too_large",
-            field="/questions",
-        )
+    check_figures(questions)
 
 
 def longest_answer(question: Question) -> Sequence[int | str]:
@@ -218,6 +210,8 @@ def check_definition(definition: Definition) -> None:
     _check_words(definition)
     _check_attachments(definition)
     check_questions(definition.questions)
+    if has_long_lists(definition.questions) and (definition.rules_version or 0) < LONG_LISTS_SINCE:
+        raise DefinitionError(f"lists of this length need rules_version {LONG_LISTS_SINCE}")
     _check_nominees(definition)
     if definition.one_office is not msgspec.UNSET:
         check_one_office(definition.one_office, definition.questions, definition.unopposed or ())
@@ -262,8 +256,8 @@ def _check_words(definition: Definition) -> None:
     for name in ("late_voters", "attested", "paper", "needs_quorum", "decision_rules"):
         if getattr(definition, name) is False:
             raise DefinitionError(f"{name} is true or left out")
-    if definition.rules_version not in (msgspec.UNSET, 6, RULES_VERSION):
-        raise DefinitionError(f"rules_version is 6, {RULES_VERSION} or left out")
+    if definition.rules_version not in (msgspec.UNSET, 6, 7, RULES_VERSION):
+        raise DefinitionError(f"rules_version is 6, 7, {RULES_VERSION} or left out")
     if definition.pages is not msgspec.UNSET:
         check_hex("the hash of the pages", definition.pages, 32)
     if definition.first_round is not msgspec.UNSET:
@@ -396,14 +390,7 @@ def _check_question(question: Question) -> None:
     _check_text("the text", question.text, MAX_TEXT, "/text")
     if question.full_text:
         _check_text("the full text", question.full_text, MAX_FULL_TEXT, "/full_text", lines=True)
-    if not question.options or len(question.candidates) > MAX_OPTIONS:
-        entries = "candidates and lists together" if question.list_names and question.options else "options"
-        raise DefinitionError(
-            f"a question has 1 to {MAX_OPTIONS} {entries}, not {len(question.candidates)}",
-            cause="number_of_options",
-            field="/options",
-            values={"limit": MAX_OPTIONS},
-        )
+    check_size(question)
     _check_names("option", question.options + question.declared, "/options")
     _check_names("grade", question.grades, "/grades")
     _check_names("group", question.groups, "/groups")

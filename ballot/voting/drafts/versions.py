@@ -11,10 +11,11 @@ import re
 
 import msgspec
 
-from ..contests.model import DraftContest
+from ..contests.model import DraftContest, as_question
 from ..counting.traits import traits_of
 from ..definitions.decision_rules import has_decision_rules, has_rules_of_version_6, has_rules_of_version_7
-from ..definitions.question import DefinitionError
+from ..definitions.question import DefinitionError, Question
+from ..definitions.size import LONG_LISTS_SINCE, exceeds_legacy_limits
 
 FIELDS = {
     "named_votes": 5,
@@ -39,6 +40,10 @@ class _Contests(msgspec.Struct):
     contests: list[DraftContest] = []
 
 
+class _Ballot(_Contests):
+    questions: list[Question] = []
+
+
 def draft_version(draft: bytes) -> int:
     """Returns the oldest version that knows the draft's fields, and all that it would put into a definition."""
     field_versions = [version for name, version in FIELDS.items() if f'"{name}":'.encode() in draft]
@@ -50,7 +55,24 @@ def definition_version(definition: bytes) -> int:
     """Returns the oldest version that knows the definition's counting methods and decision rules."""
     method_versions = [traits_of(method.decode()).since for method in _METHOD.findall(definition)]
     rule_versions = [version for has_rules, version in _RULES.items() if has_rules(definition)]
-    return max([1, *method_versions, *rule_versions])
+    size_version = LONG_LISTS_SINCE if _has_long_lists(definition) else 1
+    return max([size_version, *method_versions, *rule_versions])
+
+
+def _has_long_lists(document: bytes) -> bool:
+    if f'"rules_version":{LONG_LISTS_SINCE}'.encode() in document:
+        return True
+    if b'"lists":' not in document:
+        return False
+    try:
+        ballot = msgspec.json.decode(document, type=_Ballot)
+    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+        return False
+    sizes = [
+        len(contest.candidates) + bool(contest.write_ins) + len(as_question(contest.rules).list_names)
+        for contest in ballot.contests
+    ]
+    return exceeds_legacy_limits(sizes or [len(question.candidates) for question in ballot.questions])
 
 
 def _has_cap_without_members(draft: bytes) -> bool:

@@ -85,7 +85,7 @@ REFUSALS = [
     (lists(("X", "AB"), ("C", "C")), "list_named_as_candidate"),
     (lists(("X", "AB"), (" ", "C")), "text_empty"),
 ]
-MANY = [str(number) for number in range(199)]
+MANY = [str(number) for number in range(1000)]
 ACCEPTED = [
     with_rules(CLOSED, seats=200, threshold="1/20", larger_first=True, ties="decide", quorum="1/4", quorum_by="weight"),
     lists(("X", "CBA")),
@@ -94,7 +94,11 @@ ACCEPTED = [
     with_rules(replace(OPEN, max_choices=100), per_candidate=3),
     replace(with_rules(CUMULATIVE, ties="open", terms=["long", "short"], reserves=1), shuffle=True, max_choices=100),
 ]
-REFUSALS.append((replace(lists(("X", MANY[1:]), ("Y", MANY[:1])), options=MANY), "number_of_options"))
+REFUSALS += [
+    (replace(lists(("X", MANY), ("Y", "A")), options=[*MANY, "A"]), "number_of_options"),
+    (replace(lists(*((f"List {name}", [name]) for name in MANY[:201])), options=MANY[:201]), "number_of_options"),
+    (replace(CUMULATIVE, options=MANY[:201]), "number_of_options"),
+]
 
 
 @pytest.mark.parametrize(("question", "cause"), REFUSALS)

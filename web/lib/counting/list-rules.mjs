@@ -24,8 +24,10 @@ export const listsOf = ({ rules }) => (Array.isArray(rules?.lists) ? rules.lists
 export const listNumbers = (question) => listsOf(question).map((_, place) => question.options.length + place);
 
 /** Returns the numbers of each list's people, in the list's own order. @param {Listed} question */
-export const membersOf = (question) =>
-  listsOf(question).map(({ candidates }) => candidates.map((name) => question.options.indexOf(name)));
+export function membersOf(question) {
+  const numbers = new Map(question.options.map((name, number) => [name, number]));
+  return listsOf(question).map(({ candidates }) => candidates.map((name) => numbers.get(name) ?? -1));
+}
 
 /** Returns the numbers that a voter can mark. @param {Listed} question */
 export function markable(question) {

@@ -15,10 +15,11 @@ import { DefinitionError, demand, hasExactly, isHex, isInt, isObject, isText, MA
 import { DocumentError, decode } from "./document.mjs";
 import { isShown, OTHER, textsFit, writeInFlaw } from "./names.mjs";
 import { isOneOffice } from "./one-office.mjs";
+import { fitsOneCount, hasAllowedSize, MAX_OPTIONS } from "./size.mjs";
 
 export { DefinitionError };
 
-const [MAX_QUESTIONS, MAX_OPTIONS, MAX_FIGURES] = [50, 200, 200_000];
+const MAX_QUESTIONS = 50;
 const [MAX_TITLE, MAX_TEXT] = [200, 2000];
 const MAX_ABOUT = 12_000;
 const MAX_DECIMALS = 9;
@@ -50,7 +51,7 @@ const LATER = [
   "needs_quorum",
   "unopposed",
 ];
-const RULES_VERSION = 7;
+const RULES_VERSION = 9;
 const OPTIONAL = {
   grades: (grades) => grades.length > 0,
   write_ins: (lines) => lines !== 0,
@@ -97,7 +98,7 @@ export function readDefinition(data) {
   checkWords(value);
   checkAttachments(value);
   const read = questions.map(readQuestion);
-  demand(read.reduce((sum, question) => sum + question.candidates.length ** 2, 0) <= MAX_FIGURES, "too many options");
+  demand(fitsOneCount(read, value.rules_version), "too many options");
   checkNominees(value);
   demand(value.one_office === undefined || isOneOffice(value.one_office, read, value.unopposed), "one office each");
   demand(isInt(opens) && opens >= 0 && isInt(closes), "a time is no number");
@@ -145,7 +146,7 @@ function checkWords({
   demand(lateVoters === true, "late_voters is written though nobody is added late");
   demand(paper === true, "paper is written though nobody may vote on paper");
   demand(hasDecisionRules === true, "decision_rules is written though there are none");
-  demand([6, RULES_VERSION].includes(rulesVersion), "rules_version");
+  demand([6, 7, RULES_VERSION].includes(rulesVersion), "rules_version");
   demand(needsQuorum === true, "needs_quorum is written though no quorum is needed");
   demand(attested === true, "attested is written though the nodes attest nothing");
   demand(pages === undefined || isHex(pages, 32), "the hash of the pages");
@@ -289,9 +290,9 @@ export function readQuestion(value) {
 }
 
 function checkQuestion(question) {
-  const { text, method, options, grades, declared, candidates, writeIns } = question;
+  const { text, method, options, grades, declared, writeIns } = question;
   demand(isShown(text, MAX_TEXT), "the text");
-  demand(options.length > 0 && candidates.length <= MAX_OPTIONS, "the number of options");
+  demand(hasAllowedSize(question), "the number of options");
   for (const names of [[...options, ...declared], grades, question.groups]) {
     demand(
       names.every((name) => isShown(name, MAX_NAME)),

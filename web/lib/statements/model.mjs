@@ -15,8 +15,11 @@
 /** @param {string} key @param {Values} values @returns {Phrase} */
 export const phrase = (key, values = {}) => ({ type: "phrase", key, values });
 
-/** @param {Value[]} items @returns {Enumeration} */
-export const listed = (items, separator = "") => ({ type: "list", items, separator });
+/** Enumerates the items, with semicolons in place of commas if a name has one. @param {Value[]} items @returns {Enumeration} */
+export function listed(items, separator = "") {
+  const hasComma = items.some((item) => typeof item === "string" && item.includes(","));
+  return { type: "list", items, separator: hasComma && ["", ", "].includes(separator) ? "; " : separator };
+}
 
 /** @param {number} percent @returns {Value} */
 export const percentage = (percent) => ({ type: "percent", percent });

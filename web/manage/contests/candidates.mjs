@@ -8,7 +8,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { tidyField } from "../../ui/tidy.mjs";
 import { photoField } from "../questions/photo.mjs";
-import { MOST_CANDIDATES } from "./checks.mjs";
+import { mostCandidates } from "./checks.mjs";
 import { kindOf, linesOf, listsOf, MAX_STATEMENT, newCandidate } from "./contest.mjs";
 import { spliced } from "./form.mjs";
 import { confirmSamePerson, confirmSomebodyElse, isInDoubt, typeOver } from "./people.mjs";
@@ -98,7 +98,7 @@ export function tableView(form, table) {
 
 /** @param {ContestForm} form @param {Table} table */
 export function addLineLink(form, { lines, list }) {
-  if (linesOf(form.contest).length >= MOST_CANDIDATES) return nothing;
+  if (linesOf(form.contest).length >= mostCandidates(form.contest)) return nothing;
   return linkButton(t("options.more"), () => insert(form, lines.at(-1), [""], list));
 }
 
@@ -149,7 +149,11 @@ function insert(form, before, names, list) {
 }
 
 /** @param {ContestForm} form @param {Candidate} candidate */
-const lineId = ({ number, contest }, candidate) => `option-${number}-${linesOf(contest).indexOf(candidate)}`;
+function lineId({ number, contest }, candidate) {
+  // Copying a thousand lines for each of them would slow down typing.
+  const lines = "none_of_these" in contest.rules ? linesOf(contest) : contest.candidates;
+  return `option-${number}-${lines.indexOf(candidate)}`;
+}
 
 /** @param {ContestForm} form @param {Candidate} candidate */
 const focusLine = (form, candidate) => document.getElementById(lineId(form, candidate))?.focus();

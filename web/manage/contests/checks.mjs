@@ -4,6 +4,7 @@
 import { conditionsOf, hasSimpleMajority } from "../../lib/counting/conditions.mjs";
 import { MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
+import { MAX_LIST_PEOPLE, MAX_OPTIONS } from "../../lib/definitions/size.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { isCount, typedAmount, typedShare } from "./amounts.mjs";
 import {
@@ -25,7 +26,8 @@ import { isFittedByNodes, pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
  * @typedef {[part: string, field: string, message: string, values?: Record<string, string | number>]} Finding
  */
 
-export const MOST_CANDIDATES = 200;
+/** @param {Contest} contest */
+export const mostCandidates = (contest) => (hasLists(contest) ? MAX_LIST_PEOPLE : MAX_OPTIONS);
 
 /** @param {Contest} contest @param {number} number @returns {{part: string, field: string, text: string}[]} */
 export function faultsOf(contest, number) {
@@ -114,8 +116,8 @@ function* inLists(contest) {
     if (names.includes(key)) yield [...where, "cause.list_named_as_candidate", { list: list.name }];
   }
   for (const { name } of unlisted(contest)) yield ["candidates", "option-0", "cause.on_no_list", { name }];
-  const count = names.length + listNames.filter(Boolean).length;
-  if (count > MOST_CANDIDATES) yield ["candidates", "option-0", "lists.many", { count, limit: MOST_CANDIDATES }];
+  const count = listNames.filter(Boolean).length;
+  if (count > MAX_OPTIONS) yield ["candidates", "option-0", "lists.many", { count, limit: MAX_OPTIONS }];
   if (!rules.formula) yield ["formula", "formula", "formula.missing"];
   if (!rules.exhausted) yield ["exhausted", "exhausted", "exhausted.missing"];
   if (rules.exhausted === "pass_on" && rules.formula === "largest_remainder")
@@ -153,7 +155,8 @@ function* inCandidates(contest) {
   }
   if (contest.unopposed && !isUncontested(contest))
     yield [...where, count > seatsOf(contest) ? "options.contested" : "options.contested.offices"];
-  if (count > MOST_CANDIDATES) yield [...where, "options.many", { count, limit: MOST_CANDIDATES }];
+  const limit = mostCandidates(contest);
+  if (count > limit) yield [...where, "options.many", { count, limit }];
   const keys = candidates.map(({ name }) => sameKey(name));
   const twice = candidates.find(
     ({ nominated }, at) => !nominated && keys.indexOf(keys[at]) < keys.lastIndexOf(keys[at]),

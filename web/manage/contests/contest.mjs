@@ -60,11 +60,15 @@ export const hasLists = ({ method }) => traitsOf(method).hasLists;
 /** @param {{rules: Rules}} contest @returns {CandidateList[]} */
 export const listsOf = ({ rules }) => rules.lists ?? [];
 /** Returns a list's lines in its order. @param {Contest} contest @param {CandidateList} list */
-export const linesOn = (contest, list) =>
-  list.candidates.flatMap((id) => linesOf(contest).filter((line) => line.id === id));
+export function linesOn(contest, list) {
+  const lines = new Map(linesOf(contest).map((line) => [line.id, line]));
+  return list.candidates.flatMap((id) => lines.get(id) ?? []);
+}
 /** Returns the named candidates whom no list has. @param {Contest} contest */
-export const unlisted = (contest) =>
-  standing(contest).filter(({ id }) => !listsOf(contest).some(({ candidates }) => candidates.includes(id)));
+export function unlisted(contest) {
+  const members = new Set(listsOf(contest).flatMap(({ candidates }) => candidates));
+  return standing(contest).filter(({ id }) => !members.has(id));
+}
 /** The rules that only its Yes/No votes have. @param {Contest} contest */
 export const confirmationOf = (contest) => (contest.nominations ?? contest).yes_no?.rules;
 /** Whether anything was typed. A motion comes with its answers. @param {Contest} contest */

@@ -192,7 +192,8 @@ export class Screen extends Component {
       part?.remove?.();
       this.#close();
     };
-    const hasExample = name !== NEW_RULE && !faultsOf(contest, number).some((own) => own.part === name && part?.remove);
+    const hasExample =
+      name !== NEW_RULE && !(part?.remove && faultsOf(contest, number).some((own) => own.part === name));
     const examples = (hasExample ? this.#questionsOf(contest) : []).map((question, at) => {
       this.#examples[at] ??= new Example(this.desk);
       return this.#examples[at].view(question, number + at);

@@ -2,6 +2,7 @@
 // The parts that every contest has: its question, its candidates or answers, who votes, and the method.
 
 import { MOST_POINTS } from "../../lib/counting/limits.mjs";
+import { MAX_SEATS } from "../../lib/counting/list-rules.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
@@ -9,7 +10,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { checkboxes, menu, radioButtons } from "../choices.mjs";
 import { address, NEW } from "../route.mjs";
 import { candidateTable, changeCandidate } from "./candidates.mjs";
-import { facesYesOrNo, isUncontested, MOST_CANDIDATES } from "./checks.mjs";
+import { facesYesOrNo, isUncontested } from "./checks.mjs";
 import {
   byMethod,
   emptyLines,
@@ -45,7 +46,7 @@ export function seatsField(form) {
   const { contest } = form;
   const onInput = (/** @type {string} */ count) => form.change(withSeats(contest, Number(count)));
   const label = t(contest.rules.things ? "kind.chosen" : "kind.seats");
-  const most = Math.max(hasLists(contest) ? MOST_CANDIDATES : MOST_SEATS, seatsOf(contest));
+  const most = Math.max(hasLists(contest) ? MAX_SEATS : MOST_SEATS, seatsOf(contest));
   return form.select("seats", label, seatsOf(contest), numbers(1, most), onInput);
 }
 

@@ -147,7 +147,8 @@ export function tidyContest({ aside: _, hasChosenTies: __, ...contest }) {
   }));
   const columns = details.map(({ id }) => id);
   const candidates = contest.candidates.map((own) => tidyCandidate(own, columns)).filter(({ name }) => name);
-  const rules = translated(tidyRules(contest), (key) => candidates.find(({ id }) => id === key)?.id);
+  const ids = new Set(candidates.map(({ id }) => id));
+  const rules = translated(tidyRules(contest), (key) => (ids.has(key) ? key : undefined));
   const { rules: confirming, ...yesNo } = (contest.nominations ?? contest).yes_no ?? {};
   if (confirming) yesNo.rules = tidyRules({ method: "motion", rules: confirming });
   const { pointsByRank, repeatsMarks, hasLists } = traitsOf(contest.method);
@@ -177,11 +178,10 @@ export function questionOf(typed) {
     link,
     ...(photo && { photo }),
   }));
+  const names = new Map(candidates.map(({ id, name }) => [id, name]));
   /** @param {string} key @param {string} rule */
   const reference = (key, rule) =>
-    NUMBERED_RULES.includes(rule)
-      ? listed.findIndex(({ id }) => id === key)
-      : candidates.find(({ id }) => id === key)?.name;
+    NUMBERED_RULES.includes(rule) ? listed.findIndex(({ id }) => id === key) : names.get(key);
   const { marking, repeatsMarks } = traitsOf(method);
   const usual = ["one", "list"].includes(marking) ? 1 : listed.length;
   return {

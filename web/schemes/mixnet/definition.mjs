@@ -3,6 +3,7 @@
 
 import { demand, hasExactly, isHex, isInt, isText, MAX_NAME } from "../../lib/definitions/checking.mjs";
 import { isShown } from "../../lib/definitions/names.mjs";
+import { MAX_OPTIONS } from "../../lib/definitions/size.mjs";
 import { checkWeightClasses, MAX_WEIGHT_CLASSES } from "../../lib/definitions/weight-classes.mjs";
 import { isThreshold, MAX_WIDTH, widthOf } from "./limits.mjs";
 
@@ -22,6 +23,10 @@ export const DEFINITION = {
     demand(hasExactly(mixnet, ["width", "classes", "scope", "attempt", "trustees", "servers"]), "the mix-net's fields");
     const { width, classes, scope, attempt, trustees, servers } = mixnet;
     demand(width === widthOf(questions) && width <= MAX_WIDTH, "the width");
+    demand(
+      questions.every(({ candidates }) => candidates.length <= MAX_OPTIONS),
+      "a mark does not fit into a byte",
+    );
     checkWeightClasses(classes, decimals);
     demand(classes.length <= MAX_WEIGHT_CLASSES, "too many weight classes");
     demand(isHex(scope, 16) && isInt(attempt) && 1 <= attempt && attempt < 2 ** 32, "the scope or the attempt");

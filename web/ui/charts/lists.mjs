@@ -72,8 +72,9 @@ function seatsView({ seats, holders, reserves }) {
   const vacant = seats - holders.length;
   const picture = [discs(holders.length, "filled"), discs(vacant, "vacant")];
   const next = phrase("decision.reserves", { names: listed(reserves, ", ") });
+  const { separator } = listed(holders, ", ");
   return html`${seatLine(picture, seats, vacant ? t("charts.lists.vacant", { count: vacant }) : "")}
-    ${holders.length ? html`<p class="list-holders">${holders.map((name, at) => [at ? ", " : "", asWritten(name)])}</p>` : nothing}
+    ${holders.length ? html`<p class="list-holders">${holders.map((name, at) => [at ? separator : "", asWritten(name)])}</p>` : nothing}
     ${reserves.length ? html`<p class="list-reserves">${viewOf(next)}</p>` : nothing}`;
 }
 

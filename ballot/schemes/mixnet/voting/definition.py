@@ -15,6 +15,7 @@ from ....voting.definitions.definition import (
     election_id,
 )
 from ....voting.definitions.question import DefinitionError, Question
+from ....voting.definitions.size import MAX_OPTIONS
 from ....voting.definitions.weight_classes import VoterClass, voter_classes
 from ....voting.franchise import MAX_WEIGHT_CLASSES, Franchise
 from .ballots import BallotContext
@@ -127,6 +128,15 @@ def check_mixnet_fields(definition: MixnetDefinition) -> None:
 
 
 def _check_width(questions: Sequence[Question], stated: int) -> None:
+    for number, question in enumerate(questions):
+        if len(question.candidates) > MAX_OPTIONS:
+            raise DefinitionError(
+                f"the mix-net has one byte for a mark, so a question may have {MAX_OPTIONS} candidates and lists "
+                f"together, not {len(question.candidates)}: shorten the lists, or choose another scheme",
+                cause="lists_too_long_to_mix",
+                field=f"/questions/{number}/options",
+                values={"limit": MAX_OPTIONS},
+            )
     width = width_of(questions)
     if width > MAX_WIDTH:
         advice = "allow fewer choices or written names, or hold two elections"

@@ -1,0 +1,51 @@
+// @ts-check
+// Finds a candidate among long lists. Only the field holds what was typed, so it is neither stored nor sent.
+
+import { t } from "../ui/i18n.mjs";
+import { html } from "../ui/page.mjs";
+
+/** @import { Asked, ShownList } from "./list-forms.mjs" */
+
+/** @param {Asked} asked */
+const fieldId = ({ number }) => `search-${number}`;
+
+const { compare } = new Intl.Collator("en", { sensitivity: "base" });
+
+/** Tells whether the text has the word, whatever its case and accents. @param {string} text @param {string} word */
+function contains(text, word) {
+  for (let end = word.length; end <= text.length; end++)
+    if (compare(text.slice(end - word.length, end), word) === 0) return true;
+  return false;
+}
+
+/** Returns the words that the voter is looking for. @param {Asked} asked */
+export function searchWords(asked) {
+  const field = /** @type {HTMLInputElement | null} */ (document.getElementById(fieldId(asked)));
+  return field?.value.normalize().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+}
+
+/**
+ * Returns the list's people whose name, together with the list's, has all the words in any order.
+ * @param {Asked} asked @param {ShownList} list @param {string[]} words
+ */
+export function matchesOn({ question }, { name, people }, words) {
+  return people.filter((person) => {
+    const text = `${question.options[person]} ${name}`.normalize();
+    return words.every((word) => contains(text, word));
+  });
+}
+
+/** @param {Asked} asked @param {number | undefined} found How many people match, once something is typed. */
+export function searchField(asked, found) {
+  const id = fieldId(asked);
+  /** Keeps Enter from sending the ballot on. @param {KeyboardEvent} event */
+  const onKey = (event) => {
+    if (event.key === "Enter") event.preventDefault();
+  };
+  return html`<div class="field">
+    <label for=${id}>${t("vote.search")}</label>
+    <input class="input" id=${id} type="search" autocomplete="off" spellcheck="false"
+      @input=${() => asked.onChange(asked.marks)} @keydown=${onKey} />
+    <p class="hint" role="status">${found === undefined ? "" : t("vote.search.found", { number: found })}</p>
+  </div>`;
+}
