@@ -103,11 +103,19 @@ class Notifying:
                 self._outbox.post(address, kind, draft.language, head=head, unsent=None, **values)
 
 
+def _needs_paper(row: queries.ElectionRow, index: int) -> bool:
+    """Tells whether entry `index` has made it the committee's turn to tick off, enter or confirm paper ballots."""
+    if row.count_waits_for == "organiser":
+        return index == row.closed_at and bool(decode_draft(row.draft or b"").paper)
+    due_at = row.count_allowed_at if row.counts_us else row.closed_at
+    return row.count_waits_for == "paper" and index in (due_at, row.paper_changed_at)
+
+
 async def _news(connection: Connection, row: queries.ElectionRow, index: int) -> Kind | None:
     """What entry `index` has completed, if anything."""
     if await column(connection, "select 1 from elections where election = %b and tally_at = %b", (row.election, index)):
         return "counted"
-    if row.count_waits_for == "paper" and index in (row.count_allowed_at or row.closed_at, row.paper_changed_at):
+    if _needs_paper(row, index):
         return "paper"
     for scheme in node_schemes() if row.status is DRAFT else ():  # A draft is sealed, so its scheme is not known here.
         if await scheme.completes_keys(connection, row.election, index):

@@ -14,6 +14,7 @@ from tests.stories.people import confirm, press, says
 from tests.support.api.hall import called, motion
 from tests.support.pages.chair import cast, look
 from tests.support.pages.club import club as club
+from tests.support.town import FRUIT
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.controls import go
 from tests.web.desk import move_on
@@ -126,20 +127,21 @@ async def test_ranked_and_graded_papers_are_printed_and_entered_one_by_one(club,
         page = sue.page
         [sheet] = await printed(page, "Print the ballot paper", tmp_path / "ranked.pdf")
         assert all(words in sheet for words in (*NAMES, "Another name", "Good Fair Poor")) and "Tick off" not in sheet
+        await go(page, "live")
+        await page.click("#open-deadline-action")
+        await press(page, "Close the vote now")
+        await expect(page.get_by_role("dialog")).to_contain_text("stay sealed until they are counted later")
+        await confirm(page, "Close the vote now")
+        await page.get_by_text("Go to the paper ballots").click()
         for email in ("a@paper.example", "b@paper.example"):
             await press(page, f"Tick off: {email}")
             await expect(page.locator(".people li", has_text=email)).to_contain_text("Voted on paper")
         await says(page, "Paper ballots that may not stay secret: 2")
-        await go(page, "live")
-        await press(page, "Close the vote now")
-        await expect(page.get_by_role("dialog")).to_contain_text("stay sealed until they are counted later")
-        await confirm(page, "Close the vote now")
-        await says(page, "Start the count")
-        await go(page, "results")
-        await press(page, "Start the count")
+        await expect(page.get_by_role("button", name="None came in")).to_have_count(0)
+        await look(page, "paper-after-the-close")
+        await press(page, "Go on to the votes")
         await expect(page.get_by_role("dialog")).to_contain_text("You then enter the paper ballots")
-        await confirm(page, "Start the count")
-        await page.get_by_role("link", name="Go to the paper ballots").click()
+        await confirm(page, "Go on to the votes")
         ranks, grades = (page.get_by_role("group", name=question.text) for question in (board, boat))
         for name, rank in (("Cy", "1"), ("Ada", "1")):
             await ranks.get_by_label(name).fill(rank)
@@ -159,3 +161,27 @@ async def test_ranked_and_graded_papers_are_printed_and_entered_one_by_one(club,
     await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
     outcomes = (await town.organiser.results(election))["outcome"]
     assert [(outcome["winners"], outcome["counted"]) for outcome in outcomes] == [([2], 2), ([1], 2)]
+
+
+async def test_with_paper_the_count_waits_until_the_committee_says_that_none_came_in(club):
+    town = club.town
+    election = await town.organiser.draft("Box", [FRUIT], organised_by="Rowers", contact="sue@example.org")
+    await town.organiser.upload_roll(election, ["box@paper.example"])
+    async with club.hands(f"/manage/#{b64(election)}/voters") as sue:
+        page = sue.page
+        async with page.expect_response(lambda response: response.request.method == "PATCH"):
+            await page.get_by_label("Members may also vote on paper").check()
+        await sue.show(f"{b64(election)}/dates")
+        await expect(page.locator("#publish option")).to_contain_text(["Once the papers are entered"] * 3)
+        await expect(page.locator("#publish option")).to_have_count(3)
+        await look(page, "paper-dates")
+        await sue.show(f"{b64(election)}/review")
+        await says(page, "The count waits until you enter the paper ballots")
+        await press(page, "Open the vote")
+        await page.wait_for_url(lambda url: not url.endswith("/review"))
+        await town.organiser.close(election)
+        await until(lambda: town.letters("Box", kind="paper"))
+        await sue.show(f"{b64(election)}/paper")
+        await press(page, "None came in")
+        await confirm(page, "None came in")
+        await until(lambda: town.letters(to="box@paper.example", kind="result"))

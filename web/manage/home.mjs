@@ -12,6 +12,7 @@ import { kept } from "./draft/keep.mjs";
 import { electionList } from "./election-list.mjs";
 import { unfinishedCopyNotes } from "./meeting/unfinished-copies.mjs";
 import { hasEverybodyVoted, holdsTheOnlyKey, isDeleted, nextStep, votesIn } from "./next.mjs";
+import { awaitsTicks } from "./paper/wait.mjs";
 import { address, NEW } from "./route.mjs";
 import { mayDraft } from "./stages.mjs";
 
@@ -109,6 +110,7 @@ function taskOf(election, isUninvited) {
   const { status, seat, closes_at: closes, keys_missing: keys } = election;
   const due = (key) => ({ label: t(key), isDue: true });
   if (seat === "observer" || ["draft", "tallied", "cancelled"].includes(status)) return undefined;
+  if (awaitsTicks(election)) return due("paper.go");
   if (election.count_waits_for === "organiser") return due("count.start");
   if (keys) return due(holdsTheOnlyKey(election) ? "own.count" : "overview.keys");
   if (status !== "open") return undefined;

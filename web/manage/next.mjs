@@ -1,6 +1,7 @@
 // What an election needs next: the screen to go to, and the sentence that says so (a key of the messages).
 
 import { traitsOf } from "../schemes/index.mjs";
+import { awaitsTicks } from "./paper/wait.mjs";
 
 /** @typedef {{screen: string, key: string, values?: Record<string, string | number>, kind?: "good" | "warn" | ""}} Step */
 
@@ -78,6 +79,7 @@ export function nextStep(election, moment) {
   if (election.seat === "observer" && (!election.eid || keys)) {
     return { screen: election.eid ? "results" : "voters", key: "committee.observing" };
   }
+  if (awaitsTicks(election)) return { kind: "warn", screen: "paper", key: "paper.waits" };
   if (election.count_waits_for === "organiser") return { kind: "warn", screen: "results", key: "next.count.organiser" };
   if (election.count_waits_for === "time") {
     return { screen: "results", key: "next.count.time", values: { time: moment(election.counts_at, election) } };

@@ -4,6 +4,7 @@ import { asWritten, button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
+import { WITH_PAPER } from "../paper/wait.mjs";
 import { wholeRoll } from "../roll/roll-pages.mjs";
 import { loadCodeTools } from "./loading.mjs";
 import { someOf } from "./names.mjs";
@@ -75,7 +76,7 @@ export class MissingCodes extends Component {
     const { paper, way, status } = desk.election;
     const hasChoice = way === "mail" && !desk.meeting;
     const allowPaper = () => {
-      desk.type({ paper: true });
+      desk.type(WITH_PAPER);
       return desk.try(() => desk.save());
     };
     const offersPaper = hasChoice && !paper && status === "draft";

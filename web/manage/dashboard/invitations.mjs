@@ -16,11 +16,11 @@ export const inviteTheRest = (path, reason = "") =>
 /**
  * Goes with the invitations, which must not fail for it, as during an upgrade. An earlier choice stands.
  * Throws NoAnswer.
- * @param {`/api/elections/${string}`} path @param {{count_waits?: boolean, counts_at?: string | null}} [election]
+ * @param {`/api/elections/${string}`} path @param {{paper?: boolean, count_waits?: boolean, counts_at?: string | null}} [election]
  */
-export async function scheduleResultMail(path, { count_waits: waits, counts_at: time } = {}) {
+export async function scheduleResultMail(path, { paper, count_waits: waits, counts_at: time } = {}) {
   try {
-    if ((waits && !time) || (await api.get(`${path}/result-mail`)).chosen) return;
+    if ((waits && !time && !paper) || (await api.get(`${path}/result-mail`)).chosen) return;
     await api.put(`${path}/result-mail`, { automatic: true });
   } catch (error) {
     if (!(error instanceof Refused)) throw error;

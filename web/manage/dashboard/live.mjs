@@ -15,6 +15,7 @@ import { Component } from "../component.mjs";
 import { eventsOf } from "../events.mjs";
 import { electionActions, screenTitle } from "../frame.mjs";
 import { hasEverybodyVoted, isRunning } from "../next.mjs";
+import { awaitsTicks } from "../paper/wait.mjs";
 import { heldCount, isCountHeld } from "../result/count-wait.mjs";
 import { lostKeys } from "../result/giving-up.mjs";
 import { Quorums } from "../roll/quorum.mjs";
@@ -176,8 +177,8 @@ export class Screen extends Component {
     const { election, isObserver } = desk;
     /** @param {string} label @param {string} screen */
     const go = (label, screen) => button(t(label), { kind: "main", onClick: () => desk.go(screen) });
-    if (isCountHeld(election)) return heldCount(desk);
-    if (election.awaits_paper) return go("paper.go", "paper");
+    if (isCountHeld(election) && !awaitsTicks(election)) return heldCount(desk);
+    if (election.awaits_paper || awaitsTicks(election)) return go("paper.go", "paper");
     if (election.replaced_by)
       return html`<a class="button main" href="#${election.replaced_by}/next">${replacementLabel(election)}</a>`;
     if (election.status === "cancelled")

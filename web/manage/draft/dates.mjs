@@ -72,9 +72,12 @@ export class Screen extends Component {
   /** One answer says when and for whom, and whether the result is mailed: see `scheduleResultMail`. */
   #publishing() {
     const { draft, mails } = this.desk;
-    const chosen = draft.counts_at ? "time" : draft.count_waits ? "organiser" : "close";
+    const byHand = draft.paper ? "paper" : "organiser";
+    const chosen = draft.counts_at ? "time" : draft.count_waits ? byHand : "close";
+    // A file or a program may have chosen otherwise for a vote with paper.
+    const times = draft.paper ? [...new Set([byHand, chosen])] : ["close", byHand, "time"];
     /** @type {[string, string][]} */
-    const options = ["close", "organiser", "time"].flatMap((when) =>
+    const options = times.flatMap((when) =>
       AUDIENCES.map((who) => [`${when} ${who}`, audienceWords(who).labelAt(t(`publish.${when}`))]),
     );
     const hint = [

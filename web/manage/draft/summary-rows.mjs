@@ -13,6 +13,7 @@ import { hasLists, listsOf, typedContest } from "../contests/contest.mjs";
 import { questionOf } from "../contests/tidy.mjs";
 import { closing } from "../dashboard/figures.mjs";
 import { holdsTheOnlyKey } from "../next.mjs";
+import { waitsForPapers } from "../paper/wait.mjs";
 import { keptList } from "./keep.mjs";
 
 /**
@@ -65,7 +66,11 @@ export function datesRow({ election, draft }) {
   const sentences = [
     opens && t("open.opens", { time: moment(opens, draft) }),
     closing(draft),
-    countSentence({ ...election, count_waits: draft.count_waits, counts_at: draft.counts_at }),
+    waitsForPapers(draft)
+      ? t("publish.paper.hint")
+      : countSentence({ ...election, count_waits: draft.count_waits, counts_at: draft.counts_at }),
+    draft.paper && !draft.count_waits && !election.meeting && t("paper.before"),
+    draft.count_waits && !draft.counts_at && election.organiser_key && t("count.code_file"),
   ];
   return { screen: "dates", label: t("stage.dates"), text: sentences.filter(Boolean).join(" ") };
 }

@@ -6,6 +6,7 @@ import { button, notice } from "../../ui/components.mjs";
 import { linkButton, moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { act } from "../codes/acts.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
@@ -18,6 +19,7 @@ import { ballotPaper, needsClassNoted, sheetWords } from "./sheet.mjs";
 import { summary } from "./summary.mjs";
 import { pilesOf } from "./typing.mjs";
 import { PaperVotes } from "./votes.mjs";
+import { awaitsTicks } from "./wait.mjs";
 
 /** @import { Schemas } from "#api" */
 
@@ -47,32 +49,51 @@ export class Screen extends Component {
   view() {
     const { desk } = this;
     const content = () =>
-      html`${isRunning(desk.election) ? this.#printing() : this.#afterTheClose()} ${desk.problems()} ${this.#ticking()}`;
+      html`${isRunning(desk.election) ? this.#printing() : this.#afterTheClose()} ${desk.problems()} ${this.#ticking()} ${this.#endOfTicking()}`;
     return html`<div class="no-print paper">${screenTitle(this.desk, t("stage.paper"))}
         ${lacksNames(desk) ? html`${openFirst(desk, () => this.roll.load())}${desk.problems()}` : content()}</div>
       ${ballotPaper(desk.election, this.#words, this.votes.classes)}`;
   }
 
   #printing() {
-    const isOpen = this.desk.election.status === "open";
+    const { status, count_waits: waits } = this.desk.election;
+    const mayMissPapers = status === "open" && !waits && !this.votes.state.voters.length;
     return html`<p class="lead">${t("paper.lead")}</p>
       ${needsClassNoted(this.desk.election, this.votes.classes) ? html`<p>${t("paper.classes")}</p>` : nothing}
-      ${isOpen && !this.votes.state.voters.length ? notice({ text: t("paper.before") }) : nothing}
+      ${mayMissPapers ? notice({ text: t("paper.before") }) : nothing}
       <div class="actions">${button(t("paper.print"), { onClick: () => print() })}</div>`;
   }
 
   // -- ticking off
 
-  /** After the close the names are put away, because the choices are on the screen. */
+  /** Once the choices are on the screen, the names are put away. */
   #ticking() {
     const { status } = this.desk.election;
     const { voters, changeable } = this.votes.state;
+    const isDue = status === "open" || awaitsTicks(this.desk.election);
     const list = html`<section class="card"><h2>${t("paper.tick.title")}</h2>
       <p role="status">${t("paper.ticked", { count: voters.length })}</p>
       ${this.desk.isObserver ? nothing : html`<p class="soft">${t("paper.tick.order")}</p>`}
-      ${status === "open" ? this.#secrecy() : nothing} ${this.roll.view(this.#tick)}</section>`;
+      ${isDue ? this.#secrecy() : nothing} ${this.roll.view(this.#tick)}</section>`;
     if (status === "scheduled" || !changeable) return nothing;
-    return status === "open" ? list : moreFields({ id: "correct-ticks", label: t("hands.correct"), content: list });
+    return isDue ? list : moreFields({ id: "correct-ticks", label: t("hands.correct"), content: list });
+  }
+
+  /** Draws the button that ends the wait. With nobody ticked off, it says that the count goes on without paper. */
+  #endOfTicking() {
+    const { desk, votes } = this;
+    if (desk.isObserver || !awaitsTicks(desk.election)) return nothing;
+    const hasPapers = votes.state.voters.length > 0;
+    const key = hasPapers ? "paper.ticks.done" : "paper.ticks.none";
+    const onYes = () =>
+      desk.try(async () => {
+        desk.take(await act(desk, "count"));
+        if (desk.election.awaits_paper) desk.page.turn();
+        else desk.go("results");
+      });
+    const text = t(hasPapers ? "paper.count.next" : "paper.ticks.none.text");
+    const onClick = () => confirmStep(desk, { title: t(`${key}.title`), text, yes: t(key), onYes });
+    return html`<div class="actions">${button(t(key), { kind: hasPapers ? "main" : "plain", busy: desk.busy, onClick })}</div>`;
   }
 
   /** @param {Schemas["VoterView"]} voter @param {string} name */
@@ -111,6 +132,7 @@ export class Screen extends Component {
     const { entered, changeable } = votes.state;
     if (entered?.current && !(this.#isCorrecting && changeable)) return this.#entered(entered);
     if (!changeable || desk.isObserver) return html`<p>${t(changeable ? "paper.waits" : "paper.over")}</p>`;
+    if (awaitsTicks(desk.election)) return html`<p class="lead">${t("paper.ticks.lead")}</p>`;
     if (!votes.voters.length && !desk.election.awaits_paper) return html`<p>${t("paper.none")}</p>`;
     if (isCountHeld(desk.election)) return html`${notice({ text: t("paper.held") })} ${this.form.view()}`;
     return html`<p class="lead">${t("paper.enter.lead")}</p>

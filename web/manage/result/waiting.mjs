@@ -5,6 +5,7 @@ import { notice, progress } from "../../ui/components.mjs";
 import { annulment, replacementLabel } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { awaitsTicks } from "../paper/wait.mjs";
 import { address } from "../route.mjs";
 import { takesTurns } from "../trustee-keys.mjs";
 import { heldCount, isCountHeld } from "./count-wait.mjs";
@@ -19,8 +20,8 @@ export function waitingView(desk) {
     const state = t(election.after_restore === "cancelled" ? "restored.cancelled" : "next.cancelled");
     return notice({ text: html`${state} ${link}` });
   }
-  if (isCountHeld(election)) return heldCount(desk);
-  if (election.awaits_paper) {
+  if (isCountHeld(election) && !awaitsTicks(election)) return heldCount(desk);
+  if (election.awaits_paper || awaitsTicks(election)) {
     const text = html`<a href=${meeting ? address(meeting, "room") : address(id, "paper")}>${t(meeting ? "chair.return" : "paper.go")}</a>`;
     return notice({ kind: "warn", title: t("paper.waits"), text });
   }

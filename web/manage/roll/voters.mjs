@@ -11,6 +11,7 @@ import { lettersNote, savedNote } from "../codes/notes.mjs";
 import { WayQuestion } from "../codes/way.mjs";
 import { Component } from "../component.mjs";
 import { screenTitle } from "../frame.mjs";
+import { WITH_PAPER } from "../paper/wait.mjs";
 import { unusedGroups } from "../questions/groups.mjs";
 import { readRoute } from "../route.mjs";
 import { readRoundSecrecy } from "../secrecy.mjs";
@@ -103,12 +104,23 @@ export class Screen extends Component {
       ${person.newVoter()}`;
   }
 
+  /** When the count was to start before paper was allowed here, so that a tick by mistake can be undone. */
+  #earlierWait = {};
+
+  /** @param {boolean} isOn */
+  #paperChange(isOn) {
+    if (!isOn) return { ...this.#earlierWait, paper: false };
+    const { count_waits, counts_at } = this.desk.draft;
+    this.#earlierWait = { count_waits, counts_at };
+    return WITH_PAPER;
+  }
+
   #settings() {
     const { desk } = this;
     /** @param {"late_voters" | "paper"} name @param {string} key */
     const setting = (name, key) => {
       const onChange = (/** @type {boolean} */ isOn) => {
-        desk.type({ [name]: isOn });
+        desk.type(name === "paper" ? this.#paperChange(isOn) : { [name]: isOn });
         return desk.try(() => desk.save());
       };
       const checked = Boolean(desk.draft[name]);
