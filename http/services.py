@@ -22,7 +22,7 @@ from ..mail.outbox import Outbox
 from ..mail.provider import Provider
 from ..projections.accounts.branding import current_branding
 from ..projections.db.derived import forget_derived
-from ..projections.db.idempotency import binding_of
+from ..projections.db.idempotency import is_same_request
 from ..projections.db.lease import Lease
 from ..projections.db.private import PrivateReader
 from ..projections.db.rows import Connection
@@ -35,7 +35,7 @@ from ..voting.definitions.definition import Definition, decode_definition
 from ..voting.drafts.documents import decode_draft
 from ..voting.drafts.draft import ElectionDraft
 from ..voting.election.branding import Branding
-from ..voting.leader.idempotency import KEY_REUSED, fingerprint
+from ..voting.leader.idempotency import KEY_REUSED
 from ..voting.leader.leading_rounds import PENDING
 from ..voting.life_cycle import SCHEDULED
 from .deps import Deps
@@ -220,8 +220,7 @@ class Services:
         """Checks the key of a request that found its work done, and so sent the leader nothing."""
         if request.is_checked or not request.has_fingerprint:
             return
-        binding = await self.ask(binding_of, self.private, request.key)
-        if binding and binding.fingerprint != fingerprint(request.content, binding.salt):
+        if await self.ask(is_same_request, self.private, request.key, request.content) is False:
             raise Refused(KEY_REUSED.name, KEY_REUSED.detail)
 
 

@@ -23,6 +23,8 @@ from .new_voters import FOREIGN_ID, WAS_ANOTHER, content_without_names, record_v
 
 Line = tuple[RollMember, c.NewVoter]
 
+_CHANGED_MEANWHILE = "the roll or this line has changed meanwhile: send this line again, with a new Idempotency-Key"
+
 
 @dataclass(frozen=True)
 class Standing:
@@ -60,13 +62,13 @@ class RollUpload:
                 continue
             if found.refused:
                 left_out.append(found.refused)
-            elif command is not None and found.own is None:
-                left_out.append(_differs(member, "the roll changed at the same moment: send this line again"))
-            elif (
-                command is not None
-                and found.own
-                and not await self._put_back(member, replace(new, voter=found.own.voter))
-            ):
+            elif added_at is None:
+                continue
+            elif found.own is None:
+                left_out.append(_differs(member, _CHANGED_MEANWHILE))
+            elif found.own.changed_at > added_at:
+                left_out.append(_differs(member, "this voter was taken off the roll after the list was first sent"))
+            elif not await self._put_back(member, replace(new, voter=found.own.voter)):
                 left_out.append(_already(member))
         return left_out
 

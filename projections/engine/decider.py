@@ -23,11 +23,11 @@ from ...voting.election.lookalikes import has_voting_begun, match_rows, voting_r
 from ...voting.election.meetings import CORRECTED_RULES_SINCE
 from ...voting.election.rounds import RulesFixed
 from ...voting.leader.checks import Checked
-from ...voting.leader.idempotency import check_key
+from ...voting.leader.idempotency import check_key, nameless_edit
 from ...voting.leader.key_scope import decide_with_key
 from ...voting.leader.leading_rounds import Family, decide_in_family, family_rows
 from ...voting.state import Change, Place
-from ..db.idempotency import binding_of
+from ..db.idempotency import is_same_request
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..erasure.erasing import Erasures
@@ -48,8 +48,8 @@ class PreparedCommand:
     """Its wrapper, if a script sent it."""
     idempotency: WithIdempotencyKey | None = None
     """Its wrapper, if its request has an Idempotency-Key."""
-    stored_salt: bytes | None = None
-    """That of the entry which bound this key, once it is applied."""
+    is_same_request: bool | None = None
+    """Whether that key is bound to this very request. None if the tables do not have it."""
     family: Family | None = None
     """The election's other rounds, if the decision depends on them."""
     ballot_check: LeaderCheck | None = None
@@ -117,9 +117,9 @@ class CommandDecider:
         places = []
         if wrapper := prepared.idempotency:
             places.append(t.IdempotencyKey.place(wrapper.key))
-            if not wrapper.omits_voters:
-                binding = await binding_of(reader, PrivateReader(self._vault, skips_lost=True), wrapper.key)
-                prepared.stored_salt = binding.salt if binding else None
+            private = PrivateReader(self._vault, skips_lost=True)
+            edit = nameless_edit(wrapper, command)
+            prepared.is_same_request = await is_same_request(reader, private, wrapper.key, wrapper.content, edit)
         if isinstance(command, c.AddVoters | c.EditRoll):
             await self.view.load(lane, voting_rows(command.election))
             has_begun = has_voting_begun(self.view, command.election)
@@ -148,7 +148,7 @@ class CommandDecider:
             return Refusal("MalformedCommand", str(error))
         decision = self._ask_rule_book(prepared, now_us, cluster_version)
         if prepared.idempotency:
-            decision = check_key(self.view, prepared.idempotency, prepared.command, decision, prepared.stored_salt)
+            decision = check_key(self.view, prepared.idempotency, prepared.command, decision, prepared.is_same_request)
         if isinstance(decision, Refusal | Known):
             return decision
         if prepared.takes_others:

@@ -31,6 +31,7 @@ class KnownVoter(NamedTuple):
     address_at: int | None
     added_at: int
     is_on_roll: bool
+    changed_at: int
 
 
 # `offset 0` makes PostgreSQL find each voter by the key. It knows nothing about a new election, and would compare every
@@ -38,7 +39,7 @@ class KnownVoter(NamedTuple):
 _BY = """select found.voter from unnest(%({0})b::bytea[]) as asked (name) cross join lateral (
     select voter from roll_tags where election = %(election)b and {0} = asked.name offset 0) as found"""
 _KNOWN = f"""
-select asked.voter, hidden.tag, hidden.address_at, listed.added_at, listed.weight is not null
+select asked.voter, hidden.tag, hidden.address_at, listed.added_at, listed.weight is not null, listed.at
 from ({" union ".join(map(_BY.format, Tags._fields))} union select unnest(%(voters)b::bytea[])) as asked
 cross join lateral (select * from roll where election = %(election)b and voter = asked.voter offset 0) as listed
 left join lateral (select * from roll_tags where election = %(election)b and voter = asked.voter

@@ -30,25 +30,25 @@ def fingerprint(content: bytes, salt: bytes, voters: Sequence[bytes] = ()) -> by
     return hmac.digest(salt, frame("request", content, *voters), "sha256")[:TAG_BYTES]
 
 
+def nameless_edit(wrapper: WithIdempotencyKey, command: c.Command) -> c.AddVoters | c.EditRoll | None:
+    """Returns the command if its fingerprint takes its voters' ids."""
+    return command if wrapper.omits_voters and isinstance(command, c.AddVoters | c.EditRoll) else None
+
+
 def check_key(
-    view: View, wrapper: WithIdempotencyKey, command: c.Command, decision: Decision, stored_salt: bytes | None
+    view: View, wrapper: WithIdempotencyKey, command: c.Command, decision: Decision, is_same: bool | None
 ) -> Decision:
     """Returns the `decision` about the wrapped command with its fingerprint, or refuses a key that is reused.
 
-    `stored_salt` is that of the entry that bound the key: empty if it has none, and None until that entry is applied.
+    `is_same` tells whether the request has the fingerprint that its key is bound to. It is None until that is applied.
     """
-    binding = view.get(t.IdempotencyKey, wrapper.key)
-    if binding is None:
+    if view.get(t.IdempotencyKey, wrapper.key) is None:
         if isinstance(decision, Refusal | Known) or not decision:
             return decision
         return _bind(view, wrapper, command, cast("list[Happening]", list(decision)))
-    if wrapper.omits_voters:
-        expected = fingerprint(wrapper.content, b"", _voter_ids(view, command))
-    elif stored_salt is None:
+    if is_same is None:
         return Refusal(PENDING, "a request with this Idempotency-Key is being recorded: try again")
-    else:
-        expected = fingerprint(wrapper.content, stored_salt)
-    return decision if binding.fingerprint == expected else KEY_REUSED
+    return decision if is_same else KEY_REUSED
 
 
 def _bind(view: View, wrapper: WithIdempotencyKey, command: c.Command, events: list[Happening]) -> list[Happening]:
@@ -56,8 +56,8 @@ def _bind(view: View, wrapper: WithIdempotencyKey, command: c.Command, events: l
     place = -1
     salt = b""
     voters = []
-    if wrapper.omits_voters:
-        voters = _voter_ids(view, command, events)
+    if edit := nameless_edit(wrapper, command):
+        voters = _voter_ids(view, edit, events)
     elif private_places := [place for place, event in enumerate(events) if event.private is not None]:
         place = private_places[0]
         salt = events[place].salt or wrapper.salt
@@ -66,10 +66,8 @@ def _bind(view: View, wrapper: WithIdempotencyKey, command: c.Command, events: l
     return events
 
 
-def _voter_ids(view: View, command: c.Command, events: Sequence[Happening] = ()) -> list[bytes]:
+def _voter_ids(view: View, command: c.AddVoters | c.EditRoll, events: Sequence[Happening]) -> list[bytes]:
     """Returns the id that each voter's spelling has once `events` are recorded. It is empty for one who is left out."""
-    if not isinstance(command, c.AddVoters | c.EditRoll):
-        return []
     additions = [new.event for new in events if isinstance(new.event, VotersAdded)]
     added = {voter for addition in additions for voter, _ in addition.voters}
     new_ids = {new.tag: new.voter for new in command.voters if new.tag and new.voter in added}

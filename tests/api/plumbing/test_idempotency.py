@@ -326,3 +326,20 @@ async def test_nothing_new_is_written_without_the_header_or_while_a_node_is_olde
         await script.done("addToRoll", voters(address()))
     assert await roll_size(script) == 2
     assert [entry for entry in (await town.entries())[start:] if "idempotency" in entry.fields] == []
+
+
+async def test_a_repeated_list_is_accepted_after_later_corrections_and_undoes_none(town, committee):
+    script = await script_with_draft(town)
+    path = f"/elections/{script.ids['election']}/roll"
+    leaver = {"number": "1", "email": address()}
+    mover = {"number": "2", "email": address()}
+    await committee.ask("POST", path, {"voters": [leaver, mover | {"email": address()}]})
+    upload = {"voters": [leaver, mover]}
+    assert [line["cause"] for line in (await script.done("addToRoll", upload))["refused"]] == ["already", "differs"]
+    other = await script.done("addToRoll", {"voters": [leaver, mover | {"number": "3"}]})
+    assert other["accepted"] == 0 and "new Idempotency-Key" in other["refused"][1]["reason"]
+    ids = {row["number"]: row["id"] for row in (await committee.ask("GET", path))["voters"]}
+    await committee.ask("DELETE", f"{path}/{ids['1']}")
+    await committee.ask("PATCH", f"{path}/{ids['2']}", mover)
+    again = await script.done("addToRoll", upload)
+    assert (again["accepted"], again["roll_size"]) == (0, 1)

@@ -22,6 +22,7 @@ from ballot.voting import events as e
 from ballot.voting.definitions.definition import decode_definition, election_id, encode_definition
 from ballot.voting.definitions.meeting import Census, Guest, InMeeting
 from ballot.voting.election.book import happens
+from ballot.voting.election.idempotency import with_fingerprint
 from ballot.voting.election.replacements import Replaced
 from ballot.voting.events import UserRegistered
 from ballot.voting.orders import ORDER_BYTES
@@ -107,6 +108,8 @@ def rare_events() -> Ledger:
     made = Ledger()
     for life in (Life(), Life("other", trustees=0, claims_s=60)):
         made.record_all(life.whole())
+    [registration] = happens(UserRegistered(user=stuff(16, "keyed")))
+    made.record([with_fingerprint(registration, stuff(16, "key"), stuff(16, "fingerprint"))])
     other = Life("third")
     made.record_all([*other.people(), *other.drafting(), *other.opening(), *other.voting(), other.withdraw()])
     done, begun = (in_epochs(Life(label, trustees=0, epochs=EPOCHS)) for label in ("done", "begun"))
