@@ -6,6 +6,7 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
 from tests.stories.people import look, press, says
+from tests.support.page_modules import run_in_page
 from tests.support.party_lists import long_lists
 from tests.support.waiting import PATIENCE_S
 from tests.web.polls import cast
@@ -117,6 +118,14 @@ async def test_a_voter_finds_the_last_of_a_thousand_candidates_and_keeps_her_oth
         await cast(page)
     await town.organiser.close(election)
     assert await votes_of(town, election) == [{998: 1, 999: 1}, {1019: 1}]
+
+
+def test_a_search_needs_only_the_letters_of_a_plain_keyboard():
+    script = """const { matchesOn } = await import("./web/vote/list-search.mjs");
+        const question = { options: ["Jo Strauß", "Ece I\u015f\u0131k", "Łucja Wójcik"] };
+        for (const word of ["STRAUSS", "ISIK", "LUCJA"])
+          answer(matchesOn({ question }, { name: "Red", people: [0, 1, 2] }, [word]));"""
+    assert run_in_page(script, "vote") == [[0], [1], [2]]
 
 
 async def test_totals_on_paper_may_exceed_the_number_of_papers(town, console):

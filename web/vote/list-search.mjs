@@ -11,6 +11,9 @@ const fieldId = ({ number }) => `search-${number}`;
 
 const { compare } = new Intl.Collator("en", { sensitivity: "base" });
 
+/** Writes a text in capitals, where "ß" is "SS" and the dotless "ı" is "I". @param {string} text */
+const capitals = (text) => text.toUpperCase().normalize();
+
 /** Tells whether the text has the word, whatever its case and accents. @param {string} text @param {string} word */
 function contains(text, word) {
   for (let end = word.length; end <= text.length; end++)
@@ -21,7 +24,7 @@ function contains(text, word) {
 /** Returns the words that the voter is looking for. @param {Asked} asked */
 export function searchWords(asked) {
   const field = /** @type {HTMLInputElement | null} */ (document.getElementById(fieldId(asked)));
-  return field?.value.normalize().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  return capitals(field?.value ?? "").match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 }
 
 /**
@@ -30,7 +33,7 @@ export function searchWords(asked) {
  */
 export function matchesOn({ question }, { name, people }, words) {
   return people.filter((person) => {
-    const text = `${question.options[person]} ${name}`.normalize();
+    const text = capitals(`${question.options[person]} ${name}`);
     return words.every((word) => contains(text, word));
   });
 }
