@@ -58,3 +58,6 @@ class PlainErrors(CommandGroup):
         except click.ClickException as error:
             error.message = "\n".join(map(plain, error.message.split("\n")))  # type: ignore[misc]
             raise
+        except MemoryError:
+            pass  # Leaving this block frees what the traceback holds.
+        raise NoVerdict("the file or the log is too large for the memory that this command may use")
