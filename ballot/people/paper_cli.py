@@ -118,10 +118,14 @@ def ballots(
             raise NotReady(f"give one file for each question, in their order: {len(questions)}, not {len(files)}")
         piles = _Piles(state["voters"], questions, await voter_finder(held, shown), is_named=is_named)
         for number, (path, question) in enumerate(zip(files, questions, strict=False)):
+            notes: list[str] = []
             try:
-                piles.add(number, question, read_paper_file(path, question, written, encoding, piles.weights(question)))
+                lines = read_paper_file(path, question, written, encoding, piles.weights(question), notes.append)
+                piles.add(number, question, lines)
             except (BallotFileError, OSError) as error:
                 raise NotReady(f"{path}: {error}") from error
+            for note in notes:
+                tell(f"{path}: {note}")
         batches, entered = piles.batches(len(questions)), state["entered"]
         for line in _described(questions, batches, state["voters"], is_secret=not is_named and not shown["meeting"]):
             tell(line)

@@ -30,6 +30,7 @@ from ...voting.seating.editions import CURRENT
 from ...voting.weight import in_units, joined
 from ...voting.write_in import Marks
 from ..terminal import literal_console, say
+from .allowance import ask_allowance
 from .ballot_file import BallotFile, BallotFileError, read_ballot_file
 from .rules_file import read_rules
 from .table import Hints
@@ -55,7 +56,7 @@ ANSWERS = ("yes", "no", "abstain")
 @click.option(
     "--max-choices",
     type=click.IntRange(1),
-    help="How many options one ballot may mark. Default: the most that a ballot has.",
+    help="How many options one ballot may mark, or votes it may give. Default: the most that a ballot has.",
 )
 @click.option("--rule", "rules", multiple=True, metavar="NAME=VALUE", help="A rule of the count. Repeat for more.")
 @click.option(
@@ -265,6 +266,9 @@ def _question(
         rules=given | ({"seats": elected} if elected > 1 and (seats or "seats" not in given) else {}),
         grades=list(grades),
     )
+    if traits_of(method).repeats_marks and not max_choices:
+        allowance = ask_allowance(contest, question.seats, question.max_choices)
+        question = msgspec.structs.replace(question, max_choices=allowance)
     return as_defined(question)
 
 

@@ -37,6 +37,11 @@ class BallotFile:
     decimals: int = 0  # So many digits of each count stand after the point.
     withdrawn: set[int] = field(default_factory=set)
     number: int = 0  # That of the question in its election, from 0, if the file states it.
+    unread: list[str] = field(default_factory=list)  # The headings of the columns that are no part of a ballot.
+
+
+def unread_note(headings: list[str]) -> str:
+    return f"Columns that were not read: {', '.join(headings)}."
 
 
 def answer_of(line: int, tiers: Tiers, form: Form, options: int) -> tuple[int, ...]:

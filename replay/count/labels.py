@@ -16,6 +16,7 @@ CROSSES = frozenset(sign + style for sign in "✗✘✖❌" for style in ("", _A
 """Beside ticks they mean no. Alone they could be votes."""
 MARKS = TICKS | {"x", "1", "yes", "y", "true", "ja"}
 NO_MARKS = CROSSES | {"", "0", "no", "n", "false", "nein", "☐"}
+_SPOILT = frozenset(("spoilt", "spoiled", "spoil", "invalid", "void", "informal", "rejected", "ungültig", "nul"))
 _UNCLEAR = re.compile(
     r"blank|skip(ped)?( rank)?|no (vote|choice|preference|selection|answer)|none|exhausted|invalid|spoil(ed|t)|void"
     r"|under|over|unranked|not ranked|empty|#?n/a|na|nan|null|0|-1|total|sum|\W+"
@@ -43,6 +44,16 @@ _IN_A_GRID = re.compile(r"(.*?)\s*\[(.+)\]", re.DOTALL)
 def is_unclear(cell: str) -> bool:
     """Whether other programs write this for no vote. It could also be an option."""
     return says_total(cell) or (bool(_UNCLEAR.fullmatch(look(cell))) and not any(char > "\u25ff" for char in cell))
+
+
+def says_spoilt(text: str) -> bool:
+    """Tells whether a heading or a remark calls a ballot spoilt, even with a slip of the pen.
+
+    >>> [says_spoilt(text) for text in ("Spoiled?", "Spolit", "Invalid paper", "Valid", "not spoilt", "Split")]
+    [True, True, True, False, False, False]
+    """
+    word = re.split(r"\W", text.casefold())[0]
+    return word in _SPOILT or sorted(word) == sorted("spoilt")
 
 
 def is_of_a_form(heading: str) -> bool:

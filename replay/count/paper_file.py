@@ -5,7 +5,7 @@ a voter can give several votes to one candidate, the name is repeated, or its co
 """
 
 from collections import Counter
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Callable, Mapping, Sequence, Set
 from dataclasses import replace
 from decimal import Decimal
 from operator import itemgetter
@@ -26,7 +26,7 @@ from ...voting.write_in import Marks, normal_form
 from . import labels
 from .ballot_file import BallotFile, BallotFileError, read_ballot_file
 from .blt import is_blt
-from .contest import MOST_BALLOTS, whole_number
+from .contest import MOST_BALLOTS, unread_note, whole_number
 from .table import CHOOSE, Hints, read_table
 
 BLANK, SPOILT = "blank", "spoilt"
@@ -52,10 +52,17 @@ class PaperLine(NamedTuple):
 
 
 def read_paper_file(
-    path: Path, question: Question, written: Sequence[str] = (), charset: str = "", weights: Set[Decimal] = frozenset()
+    path: Path,
+    question: Question,
+    written: Sequence[str] = (),
+    charset: str = "",
+    weights: Set[Decimal] = frozenset(),
+    tell: Callable[[str], None] = lambda note: None,
 ) -> list[PaperLine]:
     """`written`: further names that voters wrote in. `weights`: those of the members whose ballots these are, by which
-    a weight is read that could be read in two ways. Raises BallotFileError, OSError.
+    a weight is read that could be read in two ways. `tell` hears which columns were not read.
+
+    Raises BallotFileError, OSError.
     """
     numbers = {question.candidates[number]: number for number in markable(question)}
     names = [*numbers, *question.declared, *(written if question.write_ins else ())]
@@ -79,6 +86,8 @@ def read_paper_file(
     marks |= {look(name): number for name, number in numbers.items()}
     if strange := [name for name in found.options if look(name) not in marks and look(name) not in words]:
         raise BallotFileError(0, f"{strange[0]!r} is none of the options {', '.join(names)}")
+    if unread := [heading for heading in found.unread if not table or look(heading) not in table.owners]:
+        tell(unread_note(unread))
     answers = [
         (line, _answer(question, found, marks, given, line), count) for given, count, line in found.given if count
     ]
@@ -135,6 +144,9 @@ def _read_table(
     counts = headings.index(labels.COUNT) if labels.COUNT in headings else None
     owners = _owners(rows, table.owners, weights) if table.owners else {}
     options = set(map(look, hints.options))
+    if table.ballot and not table.owners:
+        # Beside a motion, a yes may as well answer "Checked?".
+        _check_unread(table, rows, set() if traits_of(question.method).is_motion else options - set(words))
     places = [at for at, heading in enumerate(table.sheet.headings) if look(labels.in_grid(heading)[1]) in options]
     marked, without_answer = [], list[tuple[int, Marks | None, int]]()
     for row in rows:
@@ -153,6 +165,22 @@ def _read_table(
         return BallotFile("", [], 0), owners, without_answer
     rest, form = replace(table.sheet, rows=iter(marked)), METHODS[question.method].form
     return read_table(rest, form, question.grades, replace(hints, columns=table.ballot)), owners, without_answer
+
+
+def _check_unread(table: _Table, rows: Sequence[sheet.Row], candidates: Set[str]) -> None:
+    """Refuses a column outside the ballot that holds a vote, or marks a paper as spoilt. Raises BallotFileError."""
+    for row in rows:
+        cells = [(heading, row.cell(place)) for place, heading in enumerate(table.sheet.headings) if heading]
+        if any(look(cell) == look(SPOILT) for heading, cell in cells if heading in table.ballot):
+            continue
+        for heading, cell in cells:
+            if heading in table.ballot or cell.casefold() in labels.NO_MARKS - labels.CROSSES | {"-"}:
+                continue
+            if labels.says_spoilt(heading) or labels.says_spoilt(cell):
+                reason = f"marks this paper as spoilt, but is not read: write {SPOILT} in place of the paper's marks"
+                raise BallotFileError(row.line, f"the column {heading!r} {reason}")
+            if look(cell) in candidates and not (cell.isdecimal() or table.is_grid):
+                raise BallotFileError(row.line, f"the column {heading!r} names {cell!r}, but is not read: {_HEADINGS}")
 
 
 def _is_mark(cell: str) -> bool:

@@ -9,6 +9,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from itertools import chain, islice
 
 from ...lists.cells import error_words, is_error
 from ...lists.remarks import says_total
@@ -22,7 +23,8 @@ from ...voting.definitions.question import OTHER
 from ...voting.harmless import from_cell
 from ...voting.weight import Weight, in_units, split
 from . import labels
-from .contest import MOST_BALLOTS, BallotFile, BallotFileError, answer_of, checked_name, whole_number
+from .ballot_numbers import SAMPLE_ROWS, numbers_ballots
+from .contest import MOST_BALLOTS, BallotFile, BallotFileError, answer_of, checked_name, unread_note, whole_number
 from .ranking import CHOOSE as CHOOSE
 from .ranking import CellSplitter, column_order
 
@@ -66,8 +68,10 @@ def read_table(table: Sheet, form: Form, grades: Sequence[str], hints: Hints) ->
     """Raises BallotFileError."""
     _check_header(table, hints)
     counts = next((at for at, heading in enumerate(table.headings) if heading.casefold() == labels.COUNT), None)
-    columns = _columns(table.headings, counts, hints)
-    papers, decimals = _papers(table, counts, columns, hints)
+    rows = iter(table.rows)
+    sample = list(islice(rows, SAMPLE_ROWS))
+    columns = _columns(table.headings, counts, hints, sample)
+    papers, decimals = _papers(replace(table, rows=chain(sample, rows)), counts, columns, hints)
     headings = [labels.in_grid(from_cell(table.headings[at]))[1] for at in columns]
     if form in (Form.POINTS, Form.GRADES):
         contest = _read_numbers(headings, papers, form, grades, hints)
@@ -82,8 +86,9 @@ def read_table(table: Sheet, form: Form, grades: Sequence[str], hints: Hints) ->
     if not any(name.endswith(WITHDRAWN) for name in hints.options):
         contest.withdrawn = {option for option, name in enumerate(contest.options) if name.endswith(WITHDRAWN)}
         contest.options = [name.removesuffix(WITHDRAWN) for name in contest.options]
-    if unread := [name for at, name in enumerate(table.headings) if name and at not in (counts, *columns)]:
-        contest.notes.append(f"Columns that were not read: {', '.join(unread)}.")
+    contest.unread = [name for at, name in enumerate(table.headings) if name and at not in (counts, *columns)]
+    if contest.unread:
+        contest.notes.append(unread_note(contest.unread))
     return contest
 
 
@@ -107,19 +112,26 @@ def _is_called(heading: str, name: str) -> bool:
     return look(name) in map(look, (heading, *labels.in_grid(heading)))
 
 
-def _columns(headings: list[str], counts: int | None, hints: Hints) -> list[int]:
+def _columns(headings: list[str], counts: int | None, hints: Hints, sample: list[Row]) -> list[int]:
     """Where the ballot is."""
     named = [at for at, heading in enumerate(headings) if heading and at != counts]
     if hints.columns:
         return list(dict.fromkeys(at for name in hints.columns for at in named if _is_called(headings[at], name)))
     if counts != 0:
         named = [at for at in named if not labels.is_of_a_form(headings[at])]
+    if counts != 0 and len(named) > 1:
+        named = [at for at in named if not _has_ballot_numbers(headings[at], [row.cell(at) for row in sample], hints)]
     asked = dict.fromkeys(labels.in_grid(headings[at])[0] or headings[at] for at in named)
     if len(asked) > 1 and any(labels.in_grid(headings[at])[0] for at in named):
         raise BallotFileError(0, f"there are several questions, {', '.join(map(repr, asked))}: {CHOOSE}")
     if not named:
         raise BallotFileError(0, f"no column looks like a ballot's: {CHOOSE}")
     return named
+
+
+def _has_ballot_numbers(heading: str, cells: list[str], hints: Hints) -> bool:
+    is_part_of_ballot = labels.is_place(heading) or any(_is_called(heading, name) for name in hints.options)
+    return not is_part_of_ballot and numbers_ballots(heading, cells)
 
 
 def _papers(table: Sheet, counts: int | None, columns: list[int], hints: Hints) -> tuple[list[_Paper], int]:

@@ -1,0 +1,92 @@
+"""No column of ballots is dropped or counted unnoticed, and no allowance of votes is assumed in silence."""
+
+import json
+
+import pytest
+
+from ballot.replay.count import allowance, cli
+from ballot.replay.count.ballot_file import BallotFileError
+from ballot.replay.count.paper_file import read_paper_file
+from ballot.voting.definitions.question import Question
+from tests.support.auditing import run
+
+BOARD = Question("?", "cumulative", ["Mira", "Joon"], 2)
+GREEDY = "count,Mira,Joon\n4,1,1\n1,2,0\n1,0,9\n"
+
+
+@pytest.fixture
+def save(tmp_path):
+    def save(text, name="ballots.csv"):
+        (tmp_path / name).write_text(text)
+        return tmp_path / name
+
+    return save
+
+
+@pytest.mark.parametrize(
+    ("text", "column"),
+    [
+        ("Slip,Mira,Joon,Spoilt\n1,1,1,no\n2,0,2,x", "Spoilt"),
+        ("Slip,Mira,Joon,Spolit?\n1,1,1,\n2,0,2,1", "Spolit"),
+        ("Slip,Mira,Joon,Remark\n1,1,1,\n2,0,2,Invalid", "Remark"),
+        ("Slip,Vote 1,Vtoe 2\n1,Mira,\n2,Mira,joon", "Vtoe 2"),
+    ],
+)
+def test_a_paper_file_is_refused_if_an_unread_column_would_change_a_ballot(save, text, column):
+    with pytest.raises(BallotFileError, match=f"line 3: the column '{column}"):
+        read_paper_file(save(text), BOARD)
+
+
+@pytest.mark.parametrize(
+    ("text", "columns"),
+    [
+        ("Slip,Mira,Joon,Total,Checked\n1,1,1,2,x\n2,spoilt,,,x", "Slip, Total, Checked"),
+        ("Slip,Vote 1,Vote 2,Spoilt\n1,Mira,Joon,\n2,spoilt,,x", "Slip, Spoilt"),
+        ("weight,Vote 1,Vote 2\n1,Mira,Joon\n2,spoilt,", ""),
+    ],
+)
+def test_other_unread_columns_of_a_paper_file_are_named(save, text, columns):
+    notes = []
+    assert [line.answer for line in read_paper_file(save(text), BOARD, tell=notes.append)] == [(0, 1), None]
+    assert notes == ([f"Columns that were not read: {columns}."] if columns else [])
+
+
+@pytest.mark.parametrize(
+    ("heading", "numbers", "is_candidate"),
+    [
+        ("Ballot no.", [7, 5, 9], False),
+        ("#", [1, 2, 3], False),
+        ("Lappu", range(1, 13), False),
+        ("Petra", [1, 2, 3], True),
+        ("Paper", [1, 2, 1], True),
+    ],
+)
+def test_the_numbers_of_ballots_are_no_candidate(save, heading, numbers, is_candidate):
+    file = save(f"{heading},Mira,Joon\n" + "".join(f"{number},2,1\n" for number in numbers))
+    count = json.loads(run("count", file, "--method=score", "--json").stdout)
+    assert (heading in count["question"]["options"]) == is_candidate
+    assert (f"Columns that were not read: {heading}." in count["notes"]) != is_candidate
+
+
+def test_an_assumed_allowance_is_stated_and_an_odd_ballot_named(save):
+    def output(*options):
+        return run("count", save(GREEDY), "--method=cumulative", *options).output
+
+    assert "Votes for each voter: 9" in output() and "Warning: line 4 gives 9 votes" in output()
+    assert "--max-choices" not in output("--max-choices=9")
+    assert "Warning" not in run("count", save("Mira,Joon\n1,1\n2,0\n1,0"), "--method=cumulative").output
+
+
+def test_at_a_terminal_a_doubtful_allowance_is_asked_for(save, monkeypatch):
+    monkeypatch.setattr(allowance, "_is_at_terminal", lambda: True)
+    monkeypatch.setattr("click.prompt", lambda *_, **__: 2)
+    assert "line 4: more votes are given" in run("count", save(GREEDY), "--method=cumulative").output
+
+
+def test_a_file_that_exceeds_the_memory_is_no_traceback(save, monkeypatch):
+    def exhaust(text):
+        raise MemoryError
+
+    monkeypatch.setattr(cli, "recount", exhaust)
+    result = run("count", save("{}", "ballots.json"))
+    assert result.exit_code == 3 and "too large for the memory" in result.output
