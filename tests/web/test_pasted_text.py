@@ -72,3 +72,15 @@ def test_a_link_ends_before_the_punctuation_of_any_script():
         const {{ pieces }} = await import("./web/ui/text.mjs");
         for (const end of {json.dumps(ends)}) console.log(JSON.stringify(pieces("\uff08{link}" + end)[1].address));"""
     assert node.evaluate(code) == [link] * len(ends)
+
+
+def test_a_pasted_list_loses_its_headings_and_none_of_its_people():
+    lists = {
+        "Harbour:\nNr.\tName\n1\tIda Ek\n2\tJo Ott": ("Harbour", ["Ida Ek", "Jo Ott"]),
+        "First name\tSurname\nIda\tEk": ("", ["Ida\tEk"]),
+        "1. Ida Ek\n2. Jo Ott": ("", ["Ida Ek", "Jo Ott"]),
+        "1. Harbour\n1. Ida Ek\n2. Jo Ott": ("1. Harbour", ["Ida Ek", "Jo Ott"]),
+        "Harbour\nJo\tLast": ("Harbour", ["Jo\tLast"]),
+    }
+    readings = results("lists/items.mjs", "pastedList", list(lists))
+    assert [(reading["name"], reading["people"]) for reading in readings] == list(lists.values())

@@ -1,6 +1,7 @@
 // @ts-check
 // The items of a list that was copied from a document or a chat, such as the names of candidates.
 
+import { means } from "./headings.mjs";
 import { PASTED } from "./words.mjs";
 
 const MARK = new RegExp(String.raw`^(?:(?:${PASTED.mark})\s+|${PASTED.bullet}\s*)(?=\S)`);
@@ -44,4 +45,30 @@ export function pastedOptions(text) {
   const bullets = /\d/.test(text) ? marks : marks.filter(Boolean);
   const isList = (areCounted(marks) || areBullets(bullets)) && !lines.every((line) => FIGURE.test(line));
   return isList ? lines.map((line) => line.replace(MARK, "")) : lines;
+}
+
+/**
+ * Parts a pasted list of candidates into its name and its people, without a table's headings. The name is empty if the
+ * text begins with those, or with the first person.
+ * @param {string} text
+ */
+export function pastedList(text) {
+  const lines = pastedLines(text);
+  const [firstLine = "", secondLine = ""] = lines;
+  const isFirstPerson = numberOf(firstLine) === 1 && numberOf(secondLine) === 2;
+  const name = isFirstPerson || isHeadings(firstLine) ? "" : firstLine;
+  const rows = lines.slice(name ? 1 : 0);
+  const people = pastedOptions(rows.slice(isHeadings(rows[0] ?? "") ? 1 : 0).join("\n"));
+  return { name: name.replace(/\s*:$/, ""), people };
+}
+
+/** @param {string} line */
+const numberOf = (line) => Number(/^[(#]?(\d+)[\s.)]/.exec(line)?.[1]);
+
+/** Tells whether a line heads a table of people. One word such as "Last" could be a surname. @param {string} line */
+function isHeadings(line) {
+  const meanings = ["name", "first name", "last name", "vague number"];
+  const cells = line.split(/\t+/);
+  const headings = cells.filter((cell) => meanings.some((meaning) => means(cell, meaning)));
+  return !/\d/.test(line) && (headings.length > 1 || cells.some((cell) => /^(?:#|name)$/i.test(cell)));
 }

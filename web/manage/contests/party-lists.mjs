@@ -1,7 +1,7 @@
 // @ts-check
 // The candidates of an election by lists: each list has a name and a table of its own.
 
-import { pastedLines, pastedOptions } from "../../lists/items.mjs";
+import { pastedLines, pastedList } from "../../lists/items.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -66,13 +66,14 @@ function listCard(form, list, place) {
     placeFields: (/** @type {Candidate} */ line) => placeFields(form, line),
   };
   const rename = (/** @type {string} */ typed) => form.onChange(() => (list.name = typed));
-  /** Takes the first line of a whole list as its name. @param {ClipboardEvent} event */
+  /** Takes a whole list, with its name and its people. @param {ClipboardEvent} event */
   const pasteList = (event) => {
-    const [heading, ...people] = pastedLines(event.clipboardData?.getData("text") ?? "");
-    if (!people.length) return;
+    const text = event.clipboardData?.getData("text") ?? "";
+    if (pastedLines(text).length < 2) return;
     event.preventDefault();
-    rename(heading.replace(/\s*:$/, ""));
-    addNames(form, table.lines.at(-1), pastedOptions(people.join("\n")), list);
+    const { name: listName, people } = pastedList(text);
+    if (listName) rename(listName);
+    if (people.length) addNames(form, table.lines.at(-1), people, list);
   };
   /** @param {string} key @param {() => void} onClick */
   const tool = (key, onClick) => linkButton(t(key), onClick, { name: `${t(key)}: ${name}` });
