@@ -10,7 +10,7 @@ MODULE = Path(__file__).parents[1] / "web" / "lists" / "words.mjs"
 
 def generated() -> str:
     lines = ["// @ts-check", "// Generated from `lists/words.py` by `make generate`. Do not edit."]
-    for name in ("WHOLE", "PART", "REMARKS", "ANSWERS", "NAMES", "PASTED", "REWRITTEN"):
+    for name in ("WHOLE", "PART", "REMARKS", "ANSWERS", "STANDING", "ASIDES", "NAMES", "PASTED", "REWRITTEN"):
         table = json.dumps(getattr(words, name), ensure_ascii=False, indent=2)
         lines += ["", "/** @type {Record<string, string>} */", "// biome-ignore format: generated"]
         lines.append(f"export const {name} = {table};")

@@ -11,6 +11,7 @@ from email.header import decode_header, make_header
 from email.utils import getaddresses
 
 from ..voting.definitions.looks import without_unseen
+from .words import ASIDES
 
 UNCALCULATED = "#UNCALCULATED!"
 """Stands for a formula whose value the file does not have."""
@@ -24,6 +25,8 @@ _ADDRESS_IN_NAME = re.compile(r"""[(<'\[]?[^\s()<>]*@[^\s()<>]*[)>]?""")
 _FURTHER = " ::: "
 """Google's contacts have this between a person's addresses."""
 _WITH_NAME = re.compile(r"""([^@<>()\d]*?)(^|[\s,;:|<(]+)([^\s@,;:|<>()"]+@[^\s@,;|<>()"]+)((?:[\s,;|>)][^@<>\d]*)?)""")
+_WITH_REMARK = re.compile(rf"""([^@<>(),;"\t]+{ASIDES["name"]})[\s,;:]+([^\s@,;:|<>()"]+@[^\s@,;|<>()"]+)""")
+_TELEPHONE = re.compile(ASIDES["telephone"])
 _AROUND_NAME = " \t,;:|<>()\"'-\u2013\u2014"
 _ERROR = re.compile(r"#(N/[ADB]|NV|[A-Z\u0410-\u042f\u00a1\u00bf\u00d1/0_.]{3,15}[!?]|#{2,})|Err:5\d\d")
 _ESCAPE = re.compile(r"""^'(?=[-+.,(]?[0-9])|(?:^|(?<=;))'(?=[\s"]*[=+\-@|%\uff1d\uff0b\uff0d\uff20])""")
@@ -59,13 +62,17 @@ def _mailbox(text: str) -> tuple[str, str] | None:
 
 def name_and_address(text: str, *, has_name: bool = False) -> tuple[str, str] | None:
     """The parts of a text that has one address, and perhaps a name before or after it. `has_name`: a name is
-    expected, so one word will do.
+    expected, so one word will do. A telephone number is ignored.
 
     >>> [name_and_address(text) for text in ("Ann Lee a@x.org", "a@x.org (Ann Lee)", "ann lee@x.org")]
     [('Ann Lee', 'a@x.org'), ('Ann Lee', 'a@x.org'), None]
     """
-    found = _WITH_NAME.fullmatch(without_unseen(text).strip()) if len(text) <= _LONGEST else None
-    if not found:
+    if len(text) > _LONGEST:
+        return None
+    line = _TELEPHONE.sub("", without_unseen(text)).strip()
+    if found := _WITH_REMARK.fullmatch(line):
+        return found[1], found[2]
+    if not (found := _WITH_NAME.fullmatch(line)):
         return None
     before, between, address, after = found[1].strip(_AROUND_NAME), found[2], found[3], found[4].strip(_AROUND_NAME)
     if before.lower() == "mailto":

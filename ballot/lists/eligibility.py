@@ -69,7 +69,7 @@ def require_answers(heading: str, cells: Collection[str]) -> list[str]:
         return []
     if len(set(map(folded, values))) == 1 and (value := next(iter(cells))):
         return [f"everybody has {value[:40]!r} in the column {heading!r}, so everybody gets a vote"]
-    raise UnclearColumns(f"the column {heading!r} has no yes or no, but {_in_words(cells)}", "eligible_values")
+    raise UnclearColumns(f"the column {heading!r} has no yes or no, but {values_in_words(cells)}", "eligible_values")
 
 
 def cells_without_vote(heading: str, cells: Collection[str], values: str) -> dict[str, Doubt]:
@@ -84,11 +84,13 @@ def cells_without_vote(heading: str, cells: Collection[str], values: str) -> dic
     distinct = set(cells)
     giving = {cell for cell in distinct if folded(cell) in wanted or (cell and ANY_VALUE in wanted)}
     if not giving:
-        raise UnclearColumns(f"the column {heading!r} has none of these, but {_in_words(cells)}", "eligible_values")
+        raise UnclearColumns(
+            f"the column {heading!r} has none of these, but {values_in_words(cells)}", "eligible_values"
+        )
     return dict.fromkeys(distinct - giving, "no")
 
 
-def _in_words(cells: Collection[str]) -> str:
+def values_in_words(cells: Collection[str]) -> str:
     """Lists the most common values with their counts."""
     counts = Counter(cells)
     named = [

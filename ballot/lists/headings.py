@@ -8,7 +8,7 @@ import re
 import unicodedata
 from functools import lru_cache
 
-from .words import PART, WHOLE
+from .words import ASIDES, PART, WHOLE
 
 LONGEST_HEADING = 60
 
@@ -19,7 +19,8 @@ _PART = {meaning: re.compile(words) for meaning, words in PART.items()}
 @lru_cache(4096)
 def means(heading: str, meaning: str) -> bool:
     """`meaning` is a key of `WHOLE` or `PART`."""
-    words = re.findall(r"[^\W_]+", unicodedata.normalize("NFKC", heading[:LONGEST_HEADING]).lower())
+    text = unicodedata.normalize("NFKC", heading[:LONGEST_HEADING]).lower()
+    words = re.findall(r"[^\W_]+", re.sub(ASIDES["heading"], " ", text))
     if meaning in _WHOLE:
         return bool(_WHOLE[meaning].fullmatch("".join(words)))
     return bool(_PART[meaning].search(f" {' '.join(words)} "))

@@ -12,11 +12,13 @@ from .eligibility import HEADINGS, is_eligibility
 from .headings import means
 from .members import folded
 from .weights import is_share
+from .words import ASIDES
 
 OWN_HEADING = "group"
 """Under this heading alone a column has the groups unasked. Groups are public, and tell ballots apart."""
 POSTAL = "street", "house", "postcode", "town", "country"
 _DIGIT = re.compile(r"\d")
+_REMARK = re.compile(ASIDES["name"])
 _STARTS_WITH_NUMBER = re.compile(r"[0-9][0-9.,]* ?[^\W\d]")
 _LOGIN = re.compile(r"[a-z][A-Za-z-]*|[A-Z]{2,}[a-z]+|[A-Za-z-]+(?:[._\\][A-Za-z-]+)+")
 _ORDINAL = re.compile(r"([0-9]{1,7})[.)]?")
@@ -172,7 +174,9 @@ def _are_distinct(cells: list[str]) -> bool:
 
 def _are_names(listing: Listing, column: Column) -> bool:
     cells = listing.cells(column.number - 1)
-    words = [cell for cell in cells if "@" not in cell and not _DIGIT.search(cell) and len(cell) <= 100]
+    words = [
+        cell for cell in cells if "@" not in cell and len(cell) <= 100 and not _DIGIT.search(_REMARK.sub("", cell))
+    ]
     return 10 * len(words) > 9 * len(cells)
 
 

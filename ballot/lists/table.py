@@ -18,6 +18,7 @@ from .members import RollMember, differ, folded
 from .recipients import recipients
 from .remarks import FOOT, Line, find_remarks, says_total
 from .rows import Row
+from .standing import standing_warnings
 from .upload import Upload
 from .weights import MARKS, WeightColumn, is_doubtful, mark_of
 from .words import PASTED
@@ -61,6 +62,8 @@ class TableReader:
         for row in self._listing.rows:
             self._take(row)
         self._ask()
+        if not (self._chosen.eligible or "eligible" in self._places):
+            self._upload.warnings += standing_warnings(self._listing, self._upload.columns)
 
     def read_recipients(self) -> None:
         """Takes each address as a voter, however many a row has. Raises UnclearColumns."""

@@ -50,6 +50,12 @@ WHOLE = {
     "ineligible": f"(in|not|non|no|nicht|ohne|kein|sans|pasde|sin|senza|sem|niet|geen)({_ELIGIBLE})"
     "|(cannot|maynot|no)vote",
     "status": "(members?|membership|voter|mitglieds)?(status|type|category|art)|statut",
+    "standing": "(?!.*(mail|marital|marketing|sms|famil|civil)).*status|statut(.*membre|.*adhé.*)?"
+    "|(member(ship)?|account)state"
+    "|standing|(is)?(active|current)(member)?|ismember|aktiv|actif|activo|attivo|ativo|actief|статус|الحالة|状态",
+    "departure": "(date(of)?|has)?(left|leaving|exit|resignation|cancell(ed|ation)|terminat(ed|ion))(date|on|at)?"
+    "|(leave|end)date|formermember|austritt(sdatum)?|gekündigt(am|zum)?|datede(sortie|départ|radiation)|fechadebaja",
+    "state": "state|état|estado|stato",
     "unit": "(flat|apartment|apt|unit|lot|plot|property|wohnungs?|whg|we|einheit|parzelle|appartement|piso|vivienda"
     "|fração|appartamento|interno|woning|lokal|mieszkanie|daire|квартира|الشقة|房号|部屋)(no|nr"
     "|number|nummer)?",
@@ -73,7 +79,7 @@ PART = {
     "| (n[uú]mero|nr?|no) d[ei] (?!tel|tél|cel|m[oó]vil|portable|fax|compte|cuenta|cont[oa])",
     "no amount": " (no|nr|n|id|leid|euid|tel|fax|zip|plz|age|alter|dob|ip|cc) |num|núm|phone|tele|télé|mobil|handy|cell"
     "|post|code|date|datum|year|jahr|année|joined|since|seit|eintritt|birth|born|geb|time|rating|itude|gmtoff|dstoff"
-    "|référence commande",
+    "|référence commande| (month|day|hour|minute|second) $",
 }
 """A part of a heading, whose words stand between single spaces."""
 REMARKS = {
@@ -98,6 +104,21 @@ ANSWERS = {
     "cross": "x",
 }
 """All of a cell that answers a question, in lower case."""
+STANDING = {
+    "paid": r"\b(?:paid|in good standing)\b|bezahlt|gezahlt|\bpayé|à jour",
+    "lapsed": r"\b(?:unpaid|not paid|owing|arrears|suspended|resigned|lapsed|expired|inactive|deceased|cancell?ed"
+    r"|former member|ausgetreten|verstorben|inaktiv|unbezahlt|nicht bezahlt|beitrag offen)\b"
+    "|rückstand|impayé|démission|décédé",
+}
+"""Words in a heading or a cell for a member who has paid, and for one who has not or has left."""
+ASIDES = {
+    "heading": r"[\[(](?:required|mandatory|(?:read|upload)[ -]only|pflichtfeld|erforderlich"
+    r"|obligatoire|obb?ligatorio)[\])]",
+    "name": r" \([^@<>()]{1,80}\)",
+    "telephone": r"\b +(?:\(?(?:\+|0(?!\.))(?:[ ()./-]{0,2}[0-9]){7,15}"
+    r"|\(?[0-9]{3}[ )-]{1,2}[0-9]{3}-[0-9]{4})(?=[\s,;]|$)",
+}
+"""What a form adds to a heading, a remark after a name, and a telephone number in a typed line."""
 NAMES = {
     "title": "mr|mrs|ms|mx|miss|dr|prof|professor|rev|sir|dame|herr|frau|dipl|ing|med|mag|mme|mlle|monsieur|madame"
     "|sra|srta|dott|dhr|mevr|drs|phd|md|esq",

@@ -2,12 +2,12 @@
 
 import json
 from itertools import combinations
-from typing import Any
 
 import pytest
 
 from ballot.voting.identity import Identity, is_same
 from tests.support import lists, node, pasted_lists, untidy_lists
+from tests.support.checked_lists import check, check_all, kinds, labels
 from tests.support.generated_lists import generated_list
 from tests.support.lists import A, B
 from tests.support.page_modules import run_in_page
@@ -16,30 +16,6 @@ from tests.support.untidy_lists import file
 pytestmark = pytest.mark.slow
 
 CASES = lists.CASES | untidy_lists.CASES | pasted_lists.CASES
-Result = dict[str, Any]
-
-
-def check_all(*lists_and_choices: tuple[str | bytes, dict[str, Any]]) -> list[Result]:
-    data = [
-        {"bytes": (content.encode() if isinstance(content, str) else content).hex(), "choices": choices}
-        for content, choices in lists_and_choices
-    ]
-    results = node.run("tests/lists/check.mjs", data=json.dumps(data))
-    assert len(results) == len(data)
-    return results
-
-
-def check(content: str | bytes, *all_choices: dict[str, Any]) -> list[Result]:
-    """Returns the result without any choice, and then one for each set of choices."""
-    return check_all(*((content, choices) for choices in ({}, *all_choices)))
-
-
-def labels(result: Result) -> list[str]:
-    return [" ".join(filter(None, (voter["number"], voter["name"], voter["email"]))) for voter in result["voters"]]
-
-
-def kinds(result: Result) -> list[str]:
-    return [row["kind"] for row in result["rows"]]
 
 
 def test_every_row_has_one_outcome_and_all_voters_differ_for_the_nodes() -> None:

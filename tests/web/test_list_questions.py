@@ -33,8 +33,10 @@ async def test_a_total_is_left_out_and_namesakes_are_kept_apart(pages: Pages, co
     name = await club.draft()
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
-        await page.fill("#roll", f"Name;E-mail\nAda Berg;{A}\nBo Holt bo@example.org")
-        await expect(row_in(page, "badAddress", "Bo Holt bo@example.org")).to_contain_text("Left out")
+        await page.fill("#roll", f"Name;E-mail\nAda Berg;{A}\nBo Holt;by post")
+        await expect(row_in(page, "badAddress", "Bo Holt")).to_be_visible()
+        await expect(page.locator("#list-badAddress input:checked")).to_have_count(0)
+        await look(page, "list-words-for-an-address")
         await edit_text(page)
         await page.fill("#roll", LIST)
         await expect(row_in(page, "remark", "Jumla")).to_contain_text("Left out")

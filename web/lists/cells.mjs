@@ -2,6 +2,7 @@
 
 import { addressParser } from "../ui/vendor/postal-mime.js";
 import { isAscii } from "./members.mjs";
+import { ASIDES } from "./words.mjs";
 
 /** Stands for a formula whose value the file does not have. */
 export const UNCALCULATED = "#UNCALCULATED!";
@@ -18,6 +19,8 @@ const ADDRESS_IN_NAME = /[(<'[]?[^\s()<>]*@[^\s()<>]*[)>]?/g;
 /** Google's contacts have this between a person's addresses. */
 const FURTHER = " ::: ";
 const WITH_NAME = /^([^@<>()\p{Nd}]*?)(^|[\s,;:|<(]+)([^\s@,;:|<>()"]+@[^\s@,;|<>()"]+)((?:[\s,;|>)][^@<>\p{Nd}]*)?)$/u;
+const WITH_REMARK = new RegExp(String.raw`^([^@<>(),;"\t]+${ASIDES.name})[\s,;:]+([^\s@,;:|<>()"]+@[^\s@,;|<>()"]+)$`);
+const TELEPHONE = new RegExp(ASIDES.telephone, "g");
 const AROUND_NAME = /^[ \t,;:|<>()"'\u2013\u2014-]+|[ \t,;:|<>()"'\u2013\u2014-]+$/g;
 const ERROR = /^(?:#(N\/[ADB]|NV|[A-Z\u0410-\u042f\u00a1\u00bf\u00d1/0_.]{3,15}[!?]|#{2,})|Err:5\d\d)$/;
 const ESCAPE = /^'(?=[-+.,(]?\d)|(^|;)'(?=[\s"]*[=+\-@|%\uff1d\uff0b\uff0d\uff20])/g;
@@ -57,11 +60,15 @@ function mailbox(text) {
 }
 
 /**
- * The parts of a text that has one address, and perhaps a name before or after it.
+ * The parts of a text that has one address, and perhaps a name before or after it. A telephone number is ignored.
  * @param {string} text @param {boolean} [hasName] A name is expected, so one word will do.
  */
 export function nameAndAddress(text, hasName = false) {
-  const found = text.length <= LONGEST && WITH_NAME.exec(text.replace(UNSEEN, "").trim());
+  if (text.length > LONGEST) return null;
+  const line = text.replace(UNSEEN, "").replace(TELEPHONE, "").trim();
+  const withRemark = WITH_REMARK.exec(line);
+  if (withRemark) return { name: withRemark[1], address: withRemark[2] };
+  const found = WITH_NAME.exec(line);
   if (!found) return null;
   const [, start, between, address, end] = found;
   const [before, after] = [start.replace(AROUND_NAME, "").replace(/^mailto$/i, ""), end.replace(AROUND_NAME, "")];

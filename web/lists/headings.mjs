@@ -1,8 +1,9 @@
 // What the heading of a column means, in several languages.
 
-import { PART, WHOLE } from "./words.mjs";
+import { ASIDES, PART, WHOLE } from "./words.mjs";
 
 export const LONGEST_HEADING = 60;
+const ASIDE = new RegExp(ASIDES.heading, "g");
 
 /** @param {string} heading @param {string} meaning A key of `WHOLE` or `PART`. */
 export function means(heading, meaning) {
@@ -11,6 +12,7 @@ export function means(heading, meaning) {
       .slice(0, LONGEST_HEADING)
       .normalize("NFKC")
       .toLowerCase()
+      .replace(ASIDE, " ")
       .match(/[\p{L}\p{N}]+/gu) ?? [];
   if (meaning in WHOLE) return new RegExp(`^(?:${WHOLE[meaning]})$`).test(words.join(""));
   return new RegExp(PART[meaning]).test(` ${words.join(" ")} `);

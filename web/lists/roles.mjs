@@ -8,6 +8,7 @@ import { means } from "./headings.mjs";
 import { count, folded } from "./members.mjs";
 import { Unclear, valueIn } from "./sheet.mjs";
 import { isShare } from "./weights.mjs";
+import { ASIDES } from "./words.mjs";
 
 /**
  * @typedef {import("./columns.mjs").Column} Column
@@ -21,6 +22,7 @@ import { isShare } from "./weights.mjs";
 const OWN_HEADING = "group";
 const POSTAL = ["street", "house", "postcode", "town", "country"];
 const LOGIN = /^(?:[a-z][A-Za-z-]*|[A-Z]{2,}[a-z]+|[A-Za-z-]+(?:[._\\][A-Za-z-]+)+)$/;
+const REMARK = new RegExp(ASIDES.name, "g");
 const DIGIT = /\p{Nd}/u;
 
 /**
@@ -188,9 +190,11 @@ function nameColumn(listing, columns) {
   );
 }
 
+/** @param {string} cell */
+const isName = (cell) => !cell.includes("@") && cell.length <= 100 && !DIGIT.test(cell.replace(REMARK, ""));
+
 /** @param {string[]} cells */
-const areNames = (cells) =>
-  10 * count(cells, (cell) => !cell.includes("@") && !DIGIT.test(cell) && cell.length <= 100) > 9 * cells.length;
+const areNames = (cells) => 10 * count(cells, isName) > 9 * cells.length;
 
 /**
  * In a list without headings, the names are the first column of words that mostly differ. Logins give way to whole names.

@@ -21,6 +21,9 @@ export const WHOLE = {
   "eligible": "((is)?(eligible(tovote|forvoting|voter)?|(entitled|allowed|qualified|right)tovote|(may|can|has)vote|voting(members?)?|(has)?votingrights?)|(vote|voter|voting)?eligibility|votingeligible|(stimm|wahl)(berechtigt|berechtigung|recht)|droitdevote|peutvoter|(membre)?votante?|(con)?derecho(al?|de)voto|puedevotar|(avente)?diritto(di|al)voto|direito(a|de)voto|(stem|kies)(gerechtigd|recht)|prawogłosu|röstberättigad|stemmeberettiget|oyhakkı|правоголосу|حقالتصويت|(投票|表决|議決)(权|権)|vote|votingstatus)(yn|yesno|jn|janein|ouinon)?",
   "ineligible": "(in|not|non|no|nicht|ohne|kein|sans|pasde|sin|senza|sem|niet|geen)((is)?(eligible(tovote|forvoting|voter)?|(entitled|allowed|qualified|right)tovote|(may|can|has)vote|voting(members?)?|(has)?votingrights?)|(vote|voter|voting)?eligibility|votingeligible|(stimm|wahl)(berechtigt|berechtigung|recht)|droitdevote|peutvoter|(membre)?votante?|(con)?derecho(al?|de)voto|puedevotar|(avente)?diritto(di|al)voto|direito(a|de)voto|(stem|kies)(gerechtigd|recht)|prawogłosu|röstberättigad|stemmeberettiget|oyhakkı|правоголосу|حقالتصويت|(投票|表决|議決)(权|権))|(cannot|maynot|no)vote",
   "status": "(members?|membership|voter|mitglieds)?(status|type|category|art)|statut",
+  "standing": "(?!.*(mail|marital|marketing|sms|famil|civil)).*status|statut(.*membre|.*adhé.*)?|(member(ship)?|account)state|standing|(is)?(active|current)(member)?|ismember|aktiv|actif|activo|attivo|ativo|actief|статус|الحالة|状态",
+  "departure": "(date(of)?|has)?(left|leaving|exit|resignation|cancell(ed|ation)|terminat(ed|ion))(date|on|at)?|(leave|end)date|formermember|austritt(sdatum)?|gekündigt(am|zum)?|datede(sortie|départ|radiation)|fechadebaja",
+  "state": "state|état|estado|stato",
   "unit": "(flat|apartment|apt|unit|lot|plot|property|wohnungs?|whg|we|einheit|parzelle|appartement|piso|vivienda|fração|appartamento|interno|woning|lokal|mieszkanie|daire|квартира|الشقة|房号|部屋)(no|nr|number|nummer)?",
   "street": "(postal|mailing|home|street)?address(line)?[1-3]?|street|(post)?anschrift|stra(ß|ss)e(und)?(hausnummer|nr)?|adresse(postale)?|rue|dirección|calle|indirizzo|via|endereço|morada|rua|adres|straat|ulica|адреса|العنوان|地址|住所",
   "house": "house(no|number)|haus(nr|nummer)|huisnummer",
@@ -35,7 +38,7 @@ export const PART = {
   "some email": "mail|courriel|correo",
   "further": " [2-9] |second|2nd|other|altern|backup|display|zweit|weitere|autre",
   "amount": "vot|weight|share|stimm|gewicht|anteil|anzahl|voix|number of| no of|nombre de|aktien|tantième|millième| parts | actions|accion|participacion|cuota|coeficiente|azioni|quot[ae]|millesim|ações|permilagem|aandel|stemmen|andel|aktier|udział|akcj|głos|hisse| oy |голос|частк|акці|أسهم|أصوات|股|票|議決権| (n[uú]mero|nr?|no) d[ei] (?!tel|tél|cel|m[oó]vil|portable|fax|compte|cuenta|cont[oa])",
-  "no amount": " (no|nr|n|id|leid|euid|tel|fax|zip|plz|age|alter|dob|ip|cc) |num|núm|phone|tele|télé|mobil|handy|cell|post|code|date|datum|year|jahr|année|joined|since|seit|eintritt|birth|born|geb|time|rating|itude|gmtoff|dstoff|référence commande"
+  "no amount": " (no|nr|n|id|leid|euid|tel|fax|zip|plz|age|alter|dob|ip|cc) |num|núm|phone|tele|télé|mobil|handy|cell|post|code|date|datum|year|jahr|année|joined|since|seit|eintritt|birth|born|geb|time|rating|itude|gmtoff|dstoff|référence commande| (month|day|hour|minute|second) $"
 };
 
 /** @type {Record<string, string>} */
@@ -54,6 +57,21 @@ export const ANSWERS = {
   "yes": "y|yes|true|1(\\.0)?|j|ja|wahr|oui|vrai|s[iíì]|sim|verdadero|vero|waar|tak|evet|так|نعم|是|はい|[✓✔☑✅]",
   "no": "n|no|false|0(\\.0)?|nein|falsch|non|faux|não|falso|nee|onwaar|nej|nei|nie|hay[ıi]r|ні|لا|否|いいえ|[-–—✗✘☐❌]",
   "cross": "x"
+};
+
+/** @type {Record<string, string>} */
+// biome-ignore format: generated
+export const STANDING = {
+  "paid": "\\b(?:paid|in good standing)\\b|bezahlt|gezahlt|\\bpayé|à jour",
+  "lapsed": "\\b(?:unpaid|not paid|owing|arrears|suspended|resigned|lapsed|expired|inactive|deceased|cancell?ed|former member|ausgetreten|verstorben|inaktiv|unbezahlt|nicht bezahlt|beitrag offen)\\b|rückstand|impayé|démission|décédé"
+};
+
+/** @type {Record<string, string>} */
+// biome-ignore format: generated
+export const ASIDES = {
+  "heading": "[\\[(](?:required|mandatory|(?:read|upload)[ -]only|pflichtfeld|erforderlich|obligatoire|obb?ligatorio)[\\])]",
+  "name": " \\([^@<>()]{1,80}\\)",
+  "telephone": "\\b +(?:\\(?(?:\\+|0(?!\\.))(?:[ ()./-]{0,2}[0-9]){7,15}|\\(?[0-9]{3}[ )-]{1,2}[0-9]{3}-[0-9]{4})(?=[\\s,;]|$)"
 };
 
 /** @type {Record<string, string>} */

@@ -1,7 +1,17 @@
 // @ts-check
 // Reads what each row says about a voter, given the uses of the columns. Nothing is decided here.
 
-import { bare, isAddress, isBlank, isError, nameBeside, normalAddress, oneLine, unescaped } from "../cells.mjs";
+import {
+  bare,
+  isAddress,
+  isBlank,
+  isError,
+  nameAndAddress,
+  nameBeside,
+  normalAddress,
+  oneLine,
+  unescaped,
+} from "../cells.mjs";
 import { hasAt, namesAddresses } from "../columns.mjs";
 import { means } from "../headings.mjs";
 import { nameKey, unpadded } from "../likeness.mjs";
@@ -41,6 +51,7 @@ import { sharingEntries } from "./repeats.mjs";
  * @property {boolean} hasUnit Its share is a flat or a plot that the list names.
  * @property {string} rest All cells but name, number and address.
  * @property {boolean} isRemark It looks like a total, a note or a vacant place.
+ * @property {boolean} mayBeVacant Its name is a word for a vacant place, as the surname "Frei" is.
  * @property {string} fault Why it cannot be read, or "".
  * @property {"" | "noAddress" | "badAddress"} lack What is the matter with its address.
  */
@@ -169,8 +180,9 @@ export class EntryReader {
 
   /** @param {Row} row @returns {Entry[]} */
   #entriesOf(row) {
-    if (this.#isLoneRecipient(row)) {
-      const cells = [...Array(this.places.email).fill(""), ...row.cells];
+    const recipient = this.#loneRecipient(row);
+    if (recipient) {
+      const cells = [...Array(this.places.email).fill(""), recipient];
       return this.#entriesOf({ ...row, cells }).map((entry) => ({ ...entry, row }));
     }
     const group = this.groups.get(this.#cell(row, "group")) ?? "";
@@ -186,10 +198,13 @@ export class EntryReader {
     return entries;
   }
 
-  /** Whether the row is only `Ada <ada@example.org>` or an address, typed below a table that asks for no more. @param {Row} row */
-  #isLoneRecipient({ cells }) {
+  /** Returns the address, with any name, if only that was typed below a table that asks for no more. @param {Row} row */
+  #loneRecipient({ cells }) {
     const needsMore = ["weight", "group", "eligible"].some((use) => use in this.places);
-    return cells.length === 1 && Boolean(this.places.email) && !needsMore && isAddress(cells[0]);
+    if (cells.length !== 1 || !this.places.email || needsMore) return "";
+    if (isAddress(cells[0])) return cells[0];
+    const recipient = nameAndAddress(cells[0]);
+    return recipient ? `${recipient.name} <${recipient.address}>` : "";
   }
 
   /** Returns the cell with the address, or its parts if it has several. @param {Row} row */
@@ -236,6 +251,7 @@ export class EntryReader {
       hasUnit: this.unitPlace >= 0 && Boolean(row.cells[this.unitPlace]),
       rest: this.restPlaces.map((place) => row.cells[place] ?? "").join("|"),
       isRemark: this.#isRemark(row, name),
+      mayBeVacant: VACANT.test(name),
       fault: this.#fault(row, details),
       lack: (!email && lack) || "",
     };

@@ -4,6 +4,7 @@
 import { answerIn } from "../eligibility.mjs";
 import { means } from "../headings.mjs";
 import { folded } from "../members.mjs";
+import { STANDING } from "../words.mjs";
 
 /**
  * @typedef {object} Value
@@ -19,8 +20,7 @@ const DATE =
   /^(?:\d{4}[./-]\d\d?[./-]\d\d?|\p{L}{3,9}\.? \d\d?, \d{4}|\d\d?[./-]\d\d?[./-]\d{2,4}|\d\d?\.?[ -]\p{L}{3,9}\.?[ -]\d{2,4})(?:[ T].*)?$/u;
 
 /** Words for a member who has not paid, or has left. */
-export const NOT_IN_GOOD_STANDING =
-  /\b(?:unpaid|not paid|owing|arrears|suspended|resigned|lapsed|expired|inactive|deceased|ausgetreten|verstorben|inaktiv|unbezahlt|nicht bezahlt|beitrag offen)\b|rückstand|impayé|démission|décédé/iu;
+export const NOT_IN_GOOD_STANDING = new RegExp(STANDING.lapsed, "iu");
 
 /** @param {string} cell */
 export const valueKey = (cell) => (DATE.test(cell) ? ANY_DATE : folded(cell));
@@ -47,7 +47,7 @@ export function valuesOf(heading, cells, chosen) {
 
 /** Finds the values that say yes or no. An empty cell says the opposite of those that are filled. @param {string} heading @param {Value[]} values */
 function plainMeanings(heading, values) {
-  const isNegative = means(heading, "ineligible") || NOT_IN_GOOD_STANDING.test(heading);
+  const isNegative = means(heading, "ineligible") || means(heading, "departure") || NOT_IN_GOOD_STANDING.test(heading);
   const answers = values.map(({ text }) => answerIn(text));
   const affirming = answers.includes("yes") ? "yes" : "cross"; // Beside a tick, a cross may mean no.
   /** @type {Map<string, boolean>} */

@@ -1,7 +1,9 @@
 // @ts-check
 // Gives every row of a list one outcome: a voter, part of another voter, left out, or undecided.
 
-import { bare, normalAddress } from "../cells.mjs";
+import { bare, nameAndAddress, normalAddress, oneLine } from "../cells.mjs";
+import { nameKey } from "../likeness.mjs";
+import { LONGEST_NAME } from "../members.mjs";
 import { normalWeight, sumOf } from "../weights.mjs";
 import { labelWithGroup, tellApart } from "./labels.mjs";
 import { valueKey } from "./marks.mjs";
@@ -82,9 +84,7 @@ export const canVote = ({ fault, email, name, number }) => !fault && Boolean(ema
  */
 export function* decide(entries, choices, { values, hasHeadings, numberHeading, sharing }) {
   const decider = new Decider(choices, values, hasHeadings);
-  const typedAddresses = new Set(
-    Object.values(choices.addresses ?? {}).map((text) => normalAddress(bare(text.trim()))),
-  );
+  const typedAddresses = new Set(Object.values(choices.addresses ?? {}).map((text) => readCorrection(text).email));
   /** A text that ends in a bracket may equal the label that another voter gets. @param {Entry} entry */
   const mayRepeat = (entry) =>
     sharing.has(entry) ||
@@ -126,7 +126,9 @@ class Decider {
     return /** @type {Cause[]} */ (Object.keys(CAUSES)).flatMap((cause) => {
       const families = [...(this.#problems.get(cause) ?? [])];
       const outcomes = [...new Set(families.flatMap(([first, repeats]) => [first, ...repeats]))];
-      return outcomes.length ? { cause, outcomes, answer: this.choices.answers?.[cause] ?? CAUSES[cause] } : [];
+      const isOpen = outcomes.some((outcome) => outcome.kind === "undecided" && outcome.cause === cause);
+      const answer = isOpen ? undefined : (this.choices.answers?.[cause] ?? CAUSES[cause]);
+      return outcomes.length ? { cause, outcomes, answer } : [];
     });
   }
 
@@ -174,7 +176,8 @@ class Decider {
   /** Whether the row keeps its vote despite this cause. @param {Outcome} outcome @param {Cause} cause @param {boolean} [own] What holds for this row, unless it is ticked. */
   #passes(outcome, cause, own, first = outcome) {
     this.#note(outcome, cause, first);
-    const answer = this.#tick(cause, outcome.entry) ?? own ?? this.choices.answers?.[cause] ?? CAUSES[cause];
+    const answer =
+      this.#tick(cause, outcome.entry) ?? own ?? this.choices.answers?.[cause] ?? defaultAnswer(cause, outcome.entry);
     if (answer === undefined) outcome.kind = "undecided";
     return answer === true;
   }
@@ -247,6 +250,23 @@ function admit(outcome) {
 /** @param {Entry} entry @param {string | undefined} typed @returns {Entry} */
 function withAddress(entry, typed) {
   if (!typed || !entry.lack) return entry;
-  const written = bare(typed.trim());
-  return { ...entry, written, email: normalAddress(written) };
+  const correction = readCorrection(typed);
+  const name = entry.name || correction.name;
+  return { ...entry, ...correction, name, nameKey: name && nameKey(name) };
+}
+
+/** Reads what was typed in place of an address, like a pasted line. @param {string} typed */
+export function readCorrection(typed) {
+  const recipient = nameAndAddress(typed);
+  const address = bare(typed.trim());
+  const written = normalAddress(address) ? address : (recipient?.address ?? address);
+  const name = oneLine(recipient?.name ?? "").normalize();
+  return { name: name.length > LONGEST_NAME ? "" : name, written, email: normalAddress(written) };
+}
+
+/** Returns what holds for a row until the organiser answers. She must, if it may name a member. @param {Cause} cause @param {Entry} entry */
+function defaultAnswer(cause, { name, email, written, mayBeVacant }) {
+  const hasWordsForAddress = cause === "badAddress" && name && written && !written.includes("@");
+  const mayBeSurname = cause === "remark" && mayBeVacant && email;
+  return hasWordsForAddress || mayBeSurname ? undefined : CAUSES[cause];
 }

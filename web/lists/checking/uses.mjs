@@ -6,6 +6,7 @@ import { means } from "../headings.mjs";
 import { count } from "../members.mjs";
 import { assign, postalColumns } from "../roles.mjs";
 import { Unclear } from "../sheet.mjs";
+import { STANDING } from "../words.mjs";
 import { NOT_IN_GOOD_STANDING, valueKey } from "./marks.mjs";
 
 /**
@@ -29,10 +30,14 @@ export const USES = /** @type {const} */ (["name", "email", "number", "group", "
 
 /** @type {Record<string, Use>} */
 const USE_OF_ROLE = { first_name: "name", infix: "name", other_name: "name", unit: "none" };
-const NO_NAMES = ["group", "status", "eligible", "ineligible"];
-const NAME = /^[\p{Lu}\p{Lo}][^@\d]{1,100}$/u;
+const NO_NAMES = ["group", "status", "standing", "eligible", "ineligible"];
+/** Digits may follow a second word, as in "Ann Lee, Flat 2". "Flat 2" alone is no name. */
+const NAME = /^[\p{Lu}\p{Lo}](?:[^@\d]{1,100}|[^@\d]{1,50}[ (]\p{L}{2}[^@]{1,50})$/u;
+/** An empty column of addresses or weights keeps its use, so that the table shows what is missing. */
+const ROLES_WITH_CONTENT = /** @type {const} */ (["name", "first_name", "infix", "number", "group", "unit"]);
 const SAMPLE_ROWS = 1000;
-const PAID = /\b(?:paid|in good standing)\b|bezahlt|gezahlt|\bpayé|à jour/iu;
+const PAID = new RegExp(STANDING.paid, "iu");
+const LONGEST_ABBREVIATION = 3;
 const MAX_STATES = 12;
 
 /** @param {string} role */
@@ -41,15 +46,19 @@ const useOf = (role) => USE_OF_ROLE[role] ?? /** @type {Use} */ (role);
 /** @param {Grid} grid @param {string[]} groups Those that the questions or the roll have. @returns {Proposal} */
 export function propose(grid, groups) {
   const { roles, doubts } = grid.isRecipients ? recipientRoles(grid) : readerRoles(grid, groups);
+  for (const role of ROLES_WITH_CONTENT) if (!roles[role]?.example) roles[role] = undefined;
   if (roles.other_name && !needsOtherName(grid, roles)) roles.other_name = undefined;
   const takenColumns = [...Object.values(roles), ...doubts.flatMap(({ columns }) => columns)];
   const freeColumns = postalFree(roles, grid).filter((column) => !takenColumns.includes(column));
   /** @param {Use} use @param {keyof Roles} role */
   const lacks = (use, role) => !roles[role] && !doubts.some((doubt) => doubt.use === use);
-  const names = grid.headingLine && lacks("name", "name") ? columnOfNames(grid, freeColumns) : undefined;
+  const lacksNames = lacks("name", "name") && !roles.first_name && !roles.other_name;
+  const names = lacksNames ? columnOfNames(grid, freeColumns) : undefined;
   // Where nobody has a weight, each plot or flat has one vote, and so its number tells the voters apart.
   const numbers = lacks("number", "number") && lacks("weight", "weight") ? roles.unit : undefined;
-  const standings = lacks("eligible", "eligible") ? standingColumns(grid, freeColumns) : [];
+  const postal = postalColumns(roles, grid.columns);
+  const possibleStandings = [...freeColumns, ...postal.filter(({ heading }) => means(heading, "state"))];
+  const standings = lacks("eligible", "eligible") ? standingColumns(grid, possibleStandings, postal.length > 1) : [];
   if (standings.length) doubts.push({ use: "eligible", why: "standing", columns: standings });
   /** @type {Uses} */
   const uses = {};
@@ -104,18 +113,26 @@ function sampleOf({ listing }, size = SAMPLE_ROWS) {
   return rows.some(hasAt) ? rows.filter(hasAt) : rows;
 }
 
-/** Finds the columns that tell who has paid or is still a member, because statutes often tie the vote to that. @param {Grid} grid @param {Column[]} columns */
-function standingColumns(grid, columns) {
+/**
+ * Finds the columns that tell who has paid or is still a member, because statutes often tie the vote to that.
+ * `ballot/lists/standing.py` warns of the same.
+ * @param {Grid} grid @param {Column[]} columns @param {boolean} hasPostalAddress Then "State" is rather a part of it.
+ */
+function standingColumns(grid, columns, hasPostalAddress) {
   const sample = sampleOf(grid);
   /** @param {string} text */
   const isAboutStanding = (text) => PAID.test(text) || NOT_IN_GOOD_STANDING.test(text);
   return columns.filter(({ number, heading }) => {
     /** @param {Grid["rows"]} rows */
     const cellsIn = (rows) => [...new Set(rows.map(({ cells }) => cells[number - 1] ?? ""))];
-    if (![heading, ...cellsIn(sample)].some(isAboutStanding)) return false;
+    const cells = cellsIn(sample);
+    const hasHeading = means(heading, "standing") || means(heading, "departure") || isAboutStanding(heading);
+    const isState =
+      means(heading, "state") && !hasPostalAddress && cells.some((cell) => cell.length > LONGEST_ABBREVIATION);
+    if (!hasHeading && !isState && !cells.some(isAboutStanding)) return false;
     // A sorted list has those who have not paid at its end, and receipts or amounts may all differ.
     const states = new Set(cellsIn(sampleOf(grid, Infinity)).map(valueKey));
-    return states.size > 1 && (states.size <= MAX_STATES || (isAboutStanding(heading) && states.has("")));
+    return states.size > 1 && (states.size <= MAX_STATES || (hasHeading && states.has("")));
   });
 }
 
