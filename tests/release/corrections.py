@@ -440,6 +440,15 @@ CORRECTIONS = [
         "^limited key: PATCH .* #1",
         accepted(200, description="By a script.", closes_at="<time>"),
     ),
+    Correction(
+        "0.4.0 0.5.0 0.6.0 0.7.0",
+        "The minutes said that the organiser took a vote back to a draft, although a restore can do so too.",
+        "^corrections, cancelled.*/minutes",
+        {
+            r"body\.body\.\d+\.text": reworded({"The organiser reopened the draft": "The vote went back to a draft"}),
+            r"minutes\.wording": any_text(f"{MOMENT}: The vote went back to a draft before voting began"),
+        },
+    ),
 ]
 
 

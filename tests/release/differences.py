@@ -100,10 +100,15 @@ def _is_overtaken(request, earlier, today):
     return len(statuses) > 1 and statuses <= AFTER_CLOSE
 
 
+def _is_needless_retry(request, today):
+    """Tells whether a trustee asked again for her turn on one server only. She does if the count moved on meanwhile."""
+    return request not in today and "/mixnet/turn #" in request and not request.endswith("#1")
+
+
 def differences(earlier, today):
     """Both map the names of requests to their answers."""
     for request, answer in earlier.items():
-        if _is_overtaken(request, answer, today.get(request, MISSING)):
+        if _is_overtaken(request, answer, today.get(request, MISSING)) or _is_needless_retry(request, today):
             continue
         todays_answer = normalised(today.get(request, MISSING))
         for field in _fields(normalised(answer), todays_answer, ""):

@@ -25,6 +25,8 @@ COLUMNS = {
         ["yes", "no", "x", "active", "Active", "lapsed", "paid", "2027-01-04", ""],
     ),
 }
+REQUIRED_NAME = "Name [Required]"
+BALLOT_NUMBER = "Ballot no."
 
 
 def spelling(random, name):
@@ -97,7 +99,8 @@ def voter_list(random):
         if random.random() < 0.6:
             query[role] = heading
     random.shuffle(columns)
-    return {"text": table(random, zip(*columns, strict=True)), "query": query}
+    text = table(random, zip(*columns, strict=True))
+    return {"text": text.replace("Name", REQUIRED_NAME) if random.random() < 0.05 else text, "query": query}
 
 
 def ballot_file(random):
@@ -123,7 +126,16 @@ def ballot_file(random):
     return {"text": table(random, lines), "method": random.choice(["irv", "schulze", "approval", "plurality"])}
 
 
-GENERATORS = {"office": office, "motion": motion, "list": voter_list, "ballots": ballot_file}
+def numbered_grid(random):
+    """Returns ballots with points, which may have a column of their numbers."""
+    lines = [[BALLOT_NUMBER, *random.sample(PEOPLE, 3)]]
+    lines += [[number, *random.choices(range(4), k=3)] for number in range(1, 6)]
+    first_column = random.randrange(2)
+    text = table(random, [line[first_column:] for line in lines])
+    return {"text": text, "method": random.choice(["score", "star"])}
+
+
+GENERATORS = {"office": office, "motion": motion, "list": voter_list, "ballots": ballot_file, "grid": numbered_grid}
 
 
 def generate(seed, count):

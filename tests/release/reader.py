@@ -50,7 +50,7 @@ async def read_ballots(town, ballots):
     return {field: count[field] for field in ("question", "result")}
 
 
-READERS = {"office": read_draft, "motion": read_draft, "list": read_list, "ballots": read_ballots}
+READERS = {"office": read_draft, "motion": read_draft, "list": read_list, "ballots": read_ballots, "grid": read_ballots}
 
 
 async def reading_of(town, kind, case):

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from tests.support.releases import RELEASE, EarlierCluster, unpack
 from tests.support.shortcuts import ROOT, shortcuts
 
-from .inputs import generate
+from .inputs import BALLOT_NUMBER, REQUIRED_NAME, generate
 from .machine import conclude, say
 
 READER = Path(__file__).with_name("reader.py")
@@ -82,18 +82,40 @@ def _subject(rules):
     return rules.get("none_of_these", rules.get("default_option"))
 
 
+def loses_ballot_numbers(change):
+    """Tells whether the ballots' numbers are no longer a candidate, and all others remain."""
+    if change.kind != "grid" or "refusal" in change.after:
+        return False
+    return change.before["question"]["options"] == [BALLOT_NUMBER, *change.after["question"]["options"]]
+
+
+def gains_names(change):
+    """Tells whether the same addresses now have the names under a heading that 0.7.0 did not know."""
+    if change.kind != "list" or "refusal" in change.after or REQUIRED_NAME not in change.case["text"]:
+        return False
+    return {voter[1] for voter in change.before["voters"]} == {voter[1] for voter in change.after["voters"]}
+
+
+CORRECTIONS = {
+    follows_renumbering: "a renumbered rule stays with its candidate",
+    loses_ballot_numbers: "the ballots' numbers are no candidate",
+    gains_names: "a form's addition to a heading hides no names",
+}
+
+
 def compare(old, new, seed, count):
     """Returns whether the versions agree, on inputs of every kind."""
     inputs = generate(seed, count)
     before = readings_of(old, inputs)
     changes = list(changed_readings(inputs, before, readings_of(new, inputs)))
-    faults = [change for change in changes if not follows_renumbering(change)]
+    faults = [change for change in changes if not any(applies(change) for applies in CORRECTIONS)]
     for fault in faults:
         print(fault)
     accepted = {kind: sum("refusal" not in reading for reading in before[kind]) for kind in inputs}
     for kind, number in accepted.items():
         say(f"{kind}: {old} accepted {number} of {count}, with {sum(fault.kind == kind for fault in faults)} faults")
-    say(f"corrected ({len(changes) - len(faults)}): a renumbered rule stays with its candidate")
+    for applies, reason in CORRECTIONS.items():
+        say(f"corrected ({sum(map(applies, changes))}): {reason}")
     return all(accepted.values()) and not faults
 
 
