@@ -13,11 +13,11 @@ _HEADING = re.compile(
 
 
 def numbers_ballots(heading: str, cells: Sequence[str]) -> bool:
-    """Tells whether these first cells all differ under a heading such as "Ballot", or count on under any heading."""
-    digits = [cell.removesuffix(".0") for cell in cells]
+    """Tells whether these first cells differ under a heading such as "Ballot", or count on under any heading."""
+    digits = [cell.removesuffix(".0") for cell in cells if cell]
     if len(digits) < _FEWEST_ROWS or not all(re.fullmatch("0*[1-9][0-9]{0,14}", cell) for cell in digits):
         return False
     numbers = list(map(int, digits))
     if (words := re.sub(r"[^\w#]|_", "", heading.casefold())) and _HEADING.fullmatch(words):
-        return len(set(numbers)) == len(numbers)
+        return 4 * len(set(numbers)) >= 3 * len(numbers)  # A number may be mistyped.
     return len(numbers) > _LONGEST_RUN_BY_CHANCE and numbers == list(range(numbers[0], numbers[0] + len(numbers)))

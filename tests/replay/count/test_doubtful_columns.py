@@ -54,7 +54,7 @@ def test_other_unread_columns_of_a_paper_file_are_named(save, text, columns):
 @pytest.mark.parametrize(
     ("heading", "numbers", "is_candidate"),
     [
-        ("Ballot no.", [7, 5, 9], False),
+        ("Ballot no.", [7, 5, "", 9, 9], False),
         ("#", [1, 2, 3], False),
         ("Lappu", range(1, 13), False),
         ("Petra", [1, 2, 3], True),
