@@ -4,7 +4,7 @@ import zlib
 from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Annotated
+from typing import Annotated, ClassVar
 
 import msgspec
 
@@ -37,7 +37,7 @@ _HOW = {
 # For the OpenAPI document: what `RollVoter` checks.
 VoterBytes = Annotated[B64, msgspec.Meta(extra_json_schema={"pattern": f"^$|{b64_pattern(VOTER_BYTES)}"})]
 KeyBytes = Annotated[B64, msgspec.Meta(extra_json_schema={"pattern": f"^$|{b64_pattern(KEY_BYTES)}"})]
-_NAMED = [
+_NAMED: list[dict[str, object]] = [
     {"required": [field], "properties": {field: {"type": "string", "minLength": int(field != "email")}}}
     for field in ("email", "number", "name", "id")
 ]
@@ -45,6 +45,9 @@ _NAMED = [
 
 class RollVoter(Input, frozen=True):
     """A member needs a number, a name, an address or an `id`. Weight, group and key are public."""
+
+    ALTERNATIVES: ClassVar[list[dict[str, object]]] = _NAMED
+    """For the OpenAPI document: a request meets one of these schemas."""
 
     email: str | None = None
     weight: Annotated[int | float, doc("How many votes the member has, with up to nine decimals.")] = 1

@@ -173,6 +173,7 @@ def _operation(operation: Operation, names: dict[type, Document]) -> Document:
         found["requestBody"] = {
             # A missing body counts as an empty object.
             "required": isinstance(operation.body, Media)
+            or bool(_alternatives(operation.body))
             or any(field.required for field in msgspec.structs.fields(operation.body)),
             "content": {media: _request(media, operation, names) for media in operation.media},
         }
@@ -190,7 +191,15 @@ def _request(media: str, operation: Operation, names: dict[type, Document]) -> D
     if media != JSON:
         return {"schema": {"description": f"{media}: {_OTHER[media]}"}}
     example = {} if operation.example is None else {"example": operation.example}
-    return _content(operation.body, names) | example
+    schema = _content(operation.body, names)["schema"]
+    if alternatives := _alternatives(operation.body):
+        schema = {"allOf": [schema, {"anyOf": alternatives}]}
+    return {"schema": schema} | example
+
+
+def _alternatives(body: Body) -> list[Document]:
+    """Returns the schemas of which a body must meet one, if it needs one of several fields."""
+    return getattr(body, "ALTERNATIVES", [])
 
 
 def _content(body: Body, names: dict[type, Document]) -> Document:
@@ -250,7 +259,8 @@ def _responses(operation: Operation, names: dict[type, Document]) -> Document:
             one["links"] = {name: {"operationId": name, "parameters": given} for name in operation.links.split()}
     if operation.etag:
         found["304"] = {"description": "It is still what If-None-Match named", "headers": _headers(headers)}
-    return found | _problems(operation.all_refusals, index, names)
+    # A request that is no valid HTTP is refused before it reaches any route.
+    return found | _problems(["MalformedRequest", *operation.all_refusals], index, names)
 
 
 def _problems(refusals: Sequence[str], always: Sequence[str], names: dict[type, Document]) -> Document:

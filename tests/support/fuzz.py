@@ -20,8 +20,14 @@ from ballot.local.cluster import Cluster
 from tests.support.town import FRUIT, Town
 
 MOST_UNAVAILABLE = 5
+HOOKS = """
+import schemathesis
+
+schemathesis.serializer.alias("application/pdf", "application/octet-stream")
+"""
 # 400 is not among them: what the document allows may be refused for what it means, never for its shape.
 CONFIG = """
+hooks = "fuzz_hooks"
 max-failures = 20
 request-timeout = 20
 max-stream-events = 1
@@ -51,6 +57,11 @@ values = {users}
 [parameters]
 "path.election" = {{ dictionary = "elections", probability = 0.8 }}
 "path.user" = {{ dictionary = "users", probability = 0.5 }}
+
+# OpenAPI cannot state that two query parameters exclude each other, as `before` and `from` do.
+[[operations]]
+include-name = "GET /api/ledger/events"
+checks.positive_data_acceptance.enabled = false
 """
 
 
@@ -108,6 +119,7 @@ def fuzz(village: Village, account: Account, *, seconds: int, seed: int, example
     """schemathesis' exit status (0: nothing found) and report, with the token of `account`."""
     me: Mapping[str, str] = village.town.run(account.api.ask("GET", "/api/auth/me")).json()
     with tempfile.TemporaryDirectory() as folder:
+        (Path(folder) / "fuzz_hooks.py").write_text(HOOKS)
         config = Path(folder) / "schemathesis.toml"
         config.write_text(
             CONFIG.format(

@@ -1,6 +1,6 @@
 """What a chair enters about a meeting and its votes, in a request or in a file."""
 
-from typing import Annotated, Literal
+from typing import Annotated, ClassVar, Literal
 
 import msgspec
 from msgspec.structs import asdict
@@ -75,6 +75,12 @@ class MeetingBody(QuorumBody, frozen=True, forbid_unknown_fields=True, kw_only=T
 
 class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """A vote of a meeting."""
+
+    ALTERNATIVES: ClassVar[list[dict[str, object]]] = [
+        {"required": ["questions"], "properties": {"questions": {"minItems": 1}}},
+        {"required": ["contests"], "properties": {"contests": {"minItems": 1}}},
+    ]
+    """For the OpenAPI document: a request meets one of these schemas."""
 
     questions: list[Question] = []
     title: Annotated[str, doc("By default the first question.")] = ""

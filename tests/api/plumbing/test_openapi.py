@@ -19,6 +19,7 @@ from ballot.http.plumbing.problems import REFUSALS, Refused
 from ballot.http.routes.codes import GivenCode
 from ballot.http.services import Routes, Services
 from ballot.ledger.format.base64url import b64
+from tests.support.api.schemas import violations
 from tests.support.services import StubLedger, ask, make_deps, refusal, refuses
 
 ELECTION = "/api/elections/AAAAAAAAAAAAAAAAAAAAAA"
@@ -260,3 +261,11 @@ async def test_a_refusal_outside_the_description_is_an_error_in_the_log(caplog: 
         assert "does not describe" not in caplog.text
         assert refusal(await conductor.simulate_get("/api/odd")) == "409 TooLate"
         assert "a refusal that its route does not describe" in caplog.text
+
+
+@pytest.mark.parametrize("path", ["votes", "members/{voter}/substitute"])
+def test_a_body_that_needs_one_of_several_fields_says_so(described, path):
+    body = described["paths"][f"/api/meetings/{{election}}/{path}"]["post"]["requestBody"]
+    content = body["content"]["application/json"]
+    assert body["required"] and violations(content["schema"], {})
+    assert not violations(content["schema"], content["example"])
