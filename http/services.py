@@ -218,10 +218,15 @@ class Services:
 
     async def refuse_reused_key(self, request: KeyedRequest) -> None:
         """Checks the key of a request that found its work done, and so sent the leader nothing."""
-        if request.is_checked or not request.has_fingerprint:
-            return
-        if await self.ask(is_same_request, self.private, request.key, request.content) is False:
+        if not request.is_checked and await self.matches_key() is False:
             raise Refused(KEY_REUSED.name, KEY_REUSED.detail)
+
+    async def matches_key(self) -> bool | None:
+        """Tells whether this request is the one that its Idempotency-Key is bound to. None if it has no bound key."""
+        request = keyed_request.get()
+        if request is None or not request.has_fingerprint:
+            return None
+        return await self.ask(is_same_request, self.private, request.key, request.content)
 
 
 @dataclass(frozen=True, eq=False)

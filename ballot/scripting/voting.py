@@ -87,4 +87,5 @@ def _require_right_to_vote(view: dict[str, Any], member: dict[str, Any], code: s
 
 def _not_open(view: dict[str, Any]) -> Refused:
     status = view["status"]
-    return Refused(409 if status in BEFORE_CLOSE else 410, NO_VOTING[status], f"the election's status is {status}")
+    code, words = (409, "has not begun") if status in BEFORE_CLOSE else (410, "has ended")
+    return Refused(code, NO_VOTING[status], f"voting {words}: the election's status is {status}")

@@ -127,10 +127,12 @@ async def open_election(
 
 
 async def _was_asked(services: Services, req: Request, user: bytes, row: queries.ElectionRow) -> bool:
-    """Whether this very request came before the election was open. Redis remembers it."""
+    """Tells whether this very request came before. Redis knows while it is under way, and then the log."""
     if req.get_header("Idempotency-Key") is None:
         return False
     redis, name = services.deps.redis, f"opening:{derive_id(req, user).hex()}"
+    if await services.matches_key():
+        return True
     try:
         if row.eid is not None:
             return bool(await redis.exists(name))

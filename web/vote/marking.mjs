@@ -5,6 +5,7 @@ import { isNamed, schemeOf } from "../lib/scheme/name.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
 import { has, locale, t } from "../ui/i18n.mjs";
+import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { worded } from "../ui/rules.mjs";
 import { prose } from "../ui/text.mjs";
@@ -109,11 +110,15 @@ export function organisersNotice(booth) {
     : nothing;
 }
 
+/** The review repeats a full text up to this length, such as the line that says whom a Yes elects. */
+const MAX_REPEATED_TEXT = 300;
+
 /** `stays`: the vote cannot go on at another device. @param {Booth} booth */
 function review(booth, { stays = !booth.canHandOver }) {
   const asked = (question, number) => html`
     <section class="answer">
       <h2><bdi>${question.text}</bdi></h2>
+      ${question.fullText?.length <= MAX_REPEATED_TEXT ? fullText(question.fullText) : nothing}
       ${answer(question, booth.marks[number], booth.orderSeed, booth.withdrawnFrom(number))}
       <button type="button" class="button" aria-label=${t("vote.change.of", { question: question.text })}
         @click=${() => booth.change(number)}>${t("vote.change")}</button>

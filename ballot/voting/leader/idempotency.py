@@ -22,7 +22,7 @@ from ..state import View
 from .leading_rounds import PENDING
 
 KEY_REUSED = Refusal(
-    "IdempotencyKeyReused", "this Idempotency-Key was used for another request, or for data that was erased since"
+    "IdempotencyKeyReused", "this Idempotency-Key was used for another request, or for data erased since: use a new key"
 )
 
 

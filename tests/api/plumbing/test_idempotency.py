@@ -343,3 +343,11 @@ async def test_a_repeated_list_is_accepted_after_later_corrections_and_undoes_no
     await committee.ask("PATCH", f"{path}/{ids['2']}", mover)
     again = await script.done("addToRoll", upload)
     assert (again["accepted"], again["roll_size"]) == (0, 1)
+
+
+async def test_an_opening_can_be_repeated_after_redis_has_forgotten_it(town):
+    script = await script_with_draft(town)
+    await script.done("addToRoll", voters(address()))
+    first = await script.done("openElection", {})
+    with patch("ballot.http.actions.opening.derive_id", return_value=b"another name in Redis"):
+        assert (await script.done("openElection", {}))["eid"] == first["eid"]

@@ -18,7 +18,7 @@ import {
   standing,
   unlisted,
 } from "./contest.mjs";
-import { isInDoubt, sameKey } from "./people.mjs";
+import { isInDoubt, mentionsNominee, sameKey } from "./people.mjs";
 import { isFittedByNodes, pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
 
 /**
@@ -133,7 +133,9 @@ function* inVotes({ rules, max_choices: count }) {
 }
 
 /** @param {Contest} contest @returns {Generator<Finding>} */
-function* inAnswers({ candidates }) {
+function* inAnswers(contest) {
+  const { candidates, nominee: name, hadNominee } = contest;
+  if (name && hadNominee && !mentionsNominee(contest)) yield ["question", "text", "questions.text.nominee", { name }];
   const words = candidates.map(({ name }) => name.trim().toLowerCase());
   const unclear = words.findIndex((word, at) => !word || words.indexOf(word) < at);
   if (unclear >= 0) yield ["answers", `word${unclear}`, "motion.word.wrong"];

@@ -20,7 +20,8 @@ import { defaultTies } from "./ties.mjs";
  * @typedef {{id: string, text: string, method: string, candidates: Candidate[], max_choices: number, rules: Rules,
  *   grades: string[], write_ins: number, full_text: string, shuffle: boolean, groups: string[], details: Detail[],
  *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot",
- *   yes_no?: Record<string, any>, nominee?: string, aside?: Contest, hasChosenTies?: boolean}} Contest
+ *   yes_no?: Record<string, any>, nominee?: string, aside?: Contest, hasChosenTies?: boolean,
+ *   hadNominee?: boolean}} Contest `hadNominee`: its text mentioned the nominee before it was edited.
  *   `aside` is what it was before it became a motion, or stopped being one. `hasChosenTies`: its rule for ties no longer
  *   follows the default.
  * @typedef {"motion" | "people" | "things"} Kind

@@ -23,6 +23,7 @@ import {
   withSeats,
 } from "./contest.mjs";
 import { inOrder, newPart, numbers } from "./form.mjs";
+import { rewording } from "./people.mjs";
 
 /** @import { ContestForm, Part } from "./form.mjs" */
 
@@ -30,8 +31,11 @@ const MOST_SEATS = 99;
 const MOST_NAMES_SHOWN = 12;
 
 /** @param {ContestForm} form @param {string} label */
-export const textField = (form, label, hint = "") =>
-  form.field("text", label, form.contest.text, (text) => form.change({ text }), { hint, maxlength: 2000 });
+export function textField(form, label, hint = "") {
+  const { text, nominee: name } = form.contest;
+  const options = { hint: name ? t("questions.text.elects", { name }) : hint, maxlength: 2000 };
+  return form.field("text", label, text, (typed) => form.change(rewording(form.contest, typed)), options);
+}
 
 /** @param {ContestForm} form */
 export const wordingField = (form) =>

@@ -30,6 +30,13 @@ export function isNamedIn(text, name) {
   return parts.slice(1).some((after, at) => !/\p{Cased}$/u.test(parts[at]) && !/^\p{Cased}/u.test(after));
 }
 
+/** Tells whether a Yes/No question has a word of its nominee's name. @param {Contest} contest */
+export const mentionsNominee = ({ text, nominee = "" }) =>
+  nominee.split(/\s+/).some((word) => word.length > 1 && isNamedIn(text, word));
+
+/** Returns the changes for a new wording, and remembers that the nominee was in it. @param {Contest} contest @param {string} text */
+export const rewording = (contest, text) => (mentionsNominee(contest) ? { text, hadNominee: true } : { text });
+
 /** One person's names, as far as they differ. @param {string[]} names */
 export const spellingsOf = (names) => [...new Map(names.map((name) => [sameKey(name), name])).values()].join(" = ");
 
