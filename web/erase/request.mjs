@@ -9,5 +9,5 @@ const PATIENCE_MS = 300_000;
 /** Null for an answer without content. @param {"GET" | "POST"} method @param {string} path @param {object} [body] */
 export async function askPatiently(method, path, body) {
   const response = await api.ask(method, path, body, {}, { signal: timeLimit(PATIENCE_MS) });
-  return response.status === 204 ? null : response.json();
+  return response.json();
 }

@@ -1,6 +1,6 @@
 // The mailbox of a cluster that `ballot up` started: what would have gone out as mail.
 
-import { api, NoAnswer } from "../ui/api.mjs";
+import { api, explain, NoAnswer } from "../ui/api.mjs";
 import { notice } from "../ui/components.mjs";
 import { openConsolePage } from "../ui/console-page.mjs";
 import { locale, t } from "../ui/i18n.mjs";
@@ -15,7 +15,7 @@ async function look() {
   try {
     Object.assign(state, { messages: (await api.get("/api/local/mail")).messages, problem: "" });
   } catch (error) {
-    state.problem = t(error instanceof NoAnswer ? "error.offline" : "mail.none");
+    state.problem = error instanceof NoAnswer ? explain(error).text : t("mail.none");
     if (!(error instanceof NoAnswer)) return page.update();
   }
   page.update();

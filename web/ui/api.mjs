@@ -95,7 +95,8 @@ export function recoverFrom(error) {
 export function explain(error) {
   if (recoverFrom(error)) return { field: "", text: t("error.offline") };
   if (error instanceof NoAnswer) {
-    return { field: "", text: error.waitS ? t("error.busy", { count: error.waitS }) : t("error.offline") };
+    if (error.waitS) return { field: "", text: t("error.busy", { count: error.waitS }) };
+    return { field: "", text: t(error.isOffline ? "error.offline" : "error.server") };
   }
   if (error instanceof UnconfirmedRecovery) {
     return { field: "", text: `${t("recovery.unconfirmed")} ${t(isSingleFile ? "recovery.file" : "recovery.reload")}` };

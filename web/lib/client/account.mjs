@@ -186,7 +186,7 @@ export class Account {
 
   async #json(method, path, body) {
     const response = await this.ask(method, path, body);
-    return response.status === 204 ? null : response.json();
+    return response.json();
   }
 
   /**

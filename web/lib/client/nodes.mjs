@@ -22,12 +22,18 @@ export class Refused extends Error {
 
 /** Nothing was settled: what was asked may be done or not. The same request may go to any node, again and again. */
 export class NoAnswer extends Error {
+  /** Whether the connection failed. Otherwise a node was reached, but could not help. */
+  isOffline = false;
+
   /** @param {number} waitS Seconds to wait before asking again; 0 where nobody said. */
   constructor(message, waitS = 0) {
     super(message);
     this.waitS = waitS;
   }
 }
+
+/** Makes the NoAnswer for a failed connection. @param {string} message */
+export const noConnection = (message) => Object.assign(new NoAnswer(message), { isOffline: true });
 
 /** The nodes show what cannot be, or what they cannot prove. Stop, and tell the voter. */
 export class Untrusted extends Error {
@@ -90,7 +96,7 @@ export async function send(nodes, path, options = {}, limitMs = PATIENCE_MS) {
       return response;
     } catch (error) {
       if (!(error instanceof NoAnswer)) throw error;
-      failure = failure?.waitS ? failure : error;
+      failure = failure && (failure.waitS || error.isOffline) ? failure : error;
     }
   }
   throw failure;
@@ -139,7 +145,7 @@ async function sendTo(node, path, options, limitMs) {
   try {
     response = await fetch(node + path, { ...ALONE, signal: timeLimit(limitMs), ...options });
   } catch (error) {
-    throw new NoAnswer(error.message); // A browser does not tell a page why.
+    throw noConnection(error.message); // A browser does not tell a page why.
   }
   if (response.ok || response.status === 304) return withCheckedBody(response);
   const problem = await response.json().catch(() => ({})); // From something in between, it may be anything.
@@ -161,7 +167,7 @@ export async function* serverSentEvents(response) {
   const decoder = new TextDecoder();
   let rest = "";
   for (;;) {
-    const { done, value } = await reader.read().catch((error) => Promise.reject(new NoAnswer(error.message)));
+    const { done, value } = await reader.read().catch((error) => Promise.reject(noConnection(error.message)));
     if (done) return;
     const blocks = (rest + decoder.decode(value, { stream: true })).split("\n\n");
     rest = blocks.pop();
@@ -171,9 +177,20 @@ export async function* serverSentEvents(response) {
 
 /** An answer that breaks off or times out after its headers is no answer either. @param {Response} response */
 function withCheckedBody(response) {
-  for (const method of ["json", "text", "arrayBuffer", "blob"]) {
+  for (const method of ["text", "arrayBuffer", "blob"]) {
     const read = response[method];
-    response[method] = () => read.call(response).catch((error) => Promise.reject(new NoAnswer(error.message)));
+    response[method] = () => read.call(response).catch((error) => Promise.reject(noConnection(error.message)));
   }
+  response.json = () => jsonOf(response);
   return response;
+}
+
+/** Reads the body, and returns null for a success that has none. Throws NoAnswer. @param {Response} response */
+async function jsonOf(response) {
+  const text = await response.text();
+  try {
+    return !text && response.ok && response.status !== 200 ? null : JSON.parse(text);
+  } catch (error) {
+    throw new NoAnswer(error.message);
+  }
 }
