@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
-from ballot.ledger.format.base64url import b64
+from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from tests.stories.people import look, press, says
 from tests.support.api.erasure import erase
@@ -11,6 +11,7 @@ from tests.support.pages.club import FORM
 from tests.support.pages.club import club as club
 from tests.support.pages.codes import make_file
 from tests.support.town import FRUIT
+from tests.support.waiting import until
 from tests.web.list_table import answer, leave_table, row_in
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -114,3 +115,28 @@ async def test_a_copy_does_not_count_an_erased_voter(club, console):
         await look(sue.page, "copy-erased")
         await sue.show(FORM)
         await says(sue.page, "The same people as last time (2)")
+
+
+async def test_an_invitation_is_sent_again_but_never_to_an_address_that_is_being_replaced(club, console):
+    town = club.town
+    ann = with_address(town)
+    new_address = with_address(town).email
+    election = await opened(town, ann, late_voters=True)
+    await town.organiser_account.api.ask("POST", f"/api/elections/{election}/mail", {"kind": "invitation"})
+
+    async def is_delivered():
+        counts = (await town.organiser.mailed(unb64(election)))["counts"]
+        return {count["state"] for count in counts} == {"sent"}
+
+    await until(is_delivered)
+    async with console.at(f"{election}/voters") as sue:
+        page = sue.page
+        change = page.get_by_role("button", name="Change: Ann Bell")
+        await change.click()
+        await press(page, "Send the invitation again")
+        await says(page, "A new mail goes to")
+        await change.click()
+        await page.fill("#person-email", new_address)
+        await expect(page.get_by_role("button", name="Send the invitation")).to_have_count(0)
+        await press(page, "Save and send")
+        await says(page, "The invitation goes to the new address.")

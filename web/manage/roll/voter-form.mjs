@@ -62,7 +62,7 @@ export class VoterForm {
     this.opened = new Form(desk, "opened-", desk.election.id, { id: "" }, IN_TAB);
   }
 
-  /** @param {Partial<Voter>} voter */
+  /** @param {Partial<Voter>} voter @returns {Details} */
   #formOf({ id = NEW, number, name, email, group = "", weight = 1 } = {}) {
     const form = this.#forms.get(id) ?? new Form(this.desk, "person-", `${this.desk.election.id}:${id}`, {}, IN_TAB);
     const votes = weight.toLocaleString(locale(), { useGrouping: false, maximumSignificantDigits: 15 });
@@ -119,11 +119,13 @@ export class VoterForm {
     const remove = () => act(desk, "remove", { voter: voter.id, version: voter.version });
     const onYes = () => this.#change(form, () => remove().then(() => t("roll.removed", { email })));
     const removal = { title: t("roll.remove.title"), text: label, yes: t("roll.remove"), no: t("cancel"), onYes };
+    const hasOtherAddress = mayCorrect && form.text("email").toLowerCase() !== (voter.email ?? "").toLowerCase();
+    const savingSends = mayMail && hasOtherAddress && form.text("email") && voter.status !== "added";
     const content = () => html`${mayCorrect ? this.#fields(form, isDraft) : nothing}
       <div class="actions">
-        ${mayCorrect ? button(t("save"), { type: "submit", busy: desk.busy }) : nothing}
-        ${mayMail ? button(t(voter.status === "added" ? "roll.invite" : "roll.mail"), { busy: desk.busy, onClick: mail }) : nothing}
-        ${mayRemove ? button(t("roll.remove"), { onClick: () => confirmStep(desk, removal) }) : nothing}
+        ${mayCorrect ? button(t(savingSends ? "roll.save_and_send" : "save"), { type: "submit", busy: desk.busy }) : nothing}
+        ${mayMail && !hasOtherAddress ? button(t(voter.status === "added" ? "roll.invite" : "roll.mail"), { busy: desk.busy, onClick: mail }) : nothing}
+        ${mayRemove ? button(t("roll.remove"), { busy: desk.busy, onClick: () => confirmStep(desk, removal) }) : nothing}
       </div>`;
     if (isOpen) return [toggle, form.view(content(), () => this.#save(form, voter, isDraft))];
     return [toggle, isUnsaved(form) ? html`<span class="tag warn">${t("roll.unsaved")}</span>` : nothing];
