@@ -93,4 +93,3 @@ async def test_the_doubts_about_a_file_are_shown_and_the_ballot_names_its_nomine
         await press(page, "Review")
         await expect(page.locator(".reviewed-question")).to_contain_text("Yes: Mei Wu")
         await expect(page.get_by_text("A Yes elects Mei Wu")).to_be_visible()
-        await look(page, "review-nominee")

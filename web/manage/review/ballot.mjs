@@ -30,14 +30,12 @@ function statements(question) {
   return html`<details><summary>${t("review.statements")}</summary><ul class="stack">${entries}</ul></details>`;
 }
 
-/** @param {Question} question @param {number} number @param {boolean} isAboutNominee @param {ChangeLink} changeLink */
-function questionSection(question, number, isAboutNominee, changeLink) {
+/** @param {Question} question @param {number} number @param {string[][]} announcement @param {ChangeLink} changeLink */
+function questionSection(question, number, announcement, changeLink) {
   const names = answersTo(question).map((name) => html`<li>${asWritten(name)}</li>`);
   const { marking, hasLists } = traitsOf(question.method);
   const options = html`<ul class="reviewed-options ${marking === "one" ? "" : "several"}">${names}</ul>`;
-  const rules = announcedRules(question, isAboutNominee).map(
-    ([term, text]) => html`<div><dt>${term}</dt><dd>${text}</dd></div>`,
-  );
+  const rules = announcement.map(([term, text]) => html`<div><dt>${term}</dt><dd>${text}</dd></div>`);
   return html`<section class="reviewed-question">
     <span class="soft" aria-hidden="true">${number}</span>
     <div>
@@ -61,8 +59,11 @@ function introduction({ page, election, draft }) {
   return parts.some((part) => part !== nothing) ? html`<div class="reviewed-introduction">${parts}</div>` : nothing;
 }
 
-/** @param {import("../desk.mjs").Desk} desk @param {import("./rule-effects.mjs").Review} review @param {ChangeLink} changeLink */
-export function ballotPanel(desk, { questions, question_ids: ids }, changeLink) {
+/**
+ * @param {import("../desk.mjs").Desk} desk @param {import("./rule-effects.mjs").Review} review
+ * @param {ChangeLink} changeLink @param {import("./electorate.mjs").Electorate} electorate
+ */
+export function ballotPanel(desk, { questions, question_ids: ids }, changeLink, electorate) {
   if (!questions.length) return nothing;
   const isOwnTitle = questions.length === 1 && questions[0].text === desk.draft.title.trim();
   /** @param {number} position */
@@ -70,6 +71,9 @@ export function ballotPanel(desk, { questions, question_ids: ids }, changeLink) 
     const contest = desk.draft.contests.find(({ id }) => id === ids[position]?.contest);
     return Boolean(contest && (contest.nominee || !traitsOf(contest.method).isMotion));
   };
+  const sections = questions.map((question, position) =>
+    questionSection(question, position + 1, announcedRules(question, isAboutNominee(position), electorate), changeLink),
+  );
   const hasNames = questions.some((_, position) => isAboutNominee(position));
   return html`<section class="panel reviewed-ballot">
     <div class="split">
@@ -77,6 +81,6 @@ export function ballotPanel(desk, { questions, question_ids: ids }, changeLink) 
       ${hasNames ? html`<span class="soft">${t("review.read")}</span>` : nothing}
     </div>
     ${introduction(desk)}
-    ${questions.map((question, position) => questionSection(question, position + 1, isAboutNominee(position), changeLink))}
+    ${sections}
   </section>`;
 }

@@ -64,6 +64,14 @@ export class Opening extends Component {
     if (election.corrections.length && (await wasInvited(path))) this.#mailsDates = true;
   }
 
+  /** The figures of the short form's list, whose voters all have one weight and group. Null once it is on the roll. */
+  get unsentElectorate() {
+    if (!this.#list?.voters.length) return null;
+    const [{ group = "", weight = 1 }] = this.#list.voters;
+    const decimals = String(weight).split(".")[1]?.length;
+    return { groups: [{ name: group, voters: this.#voterCount, weight: weight * this.#voterCount }], decimals };
+  }
+
   get #voterCount() {
     return this.#list ? this.#list.voters.length : this.desk.election.roll_size;
   }

@@ -20,6 +20,7 @@ import { NEW } from "../route.mjs";
 import { obstacleIn } from "../simple/obstacle.mjs";
 import { ballotPanel } from "./ballot.mjs";
 import { Correcting } from "./correcting.mjs";
+import { electorateSentences } from "./electorate.mjs";
 import { Invitation } from "./invitation.mjs";
 import { nomineeNotices } from "./nominees.mjs";
 import { Opening } from "./opening.mjs";
@@ -44,6 +45,8 @@ export class Screen extends Component {
   #refusal = "";
   /** Whether the vote has opened although sending it ended with a problem. */
   #isOpened = false;
+  /** That of the election which is corrected. @type {import("./electorate.mjs").Electorate} */
+  #originalElectorate = { groups: [] };
   #stopWatching = () => {};
   warnings = this.desk.isStored ? new Warnings(this.desk) : null;
   sending = this.desk.isCorrecting ? new Correcting(this.desk) : new Opening(this.desk, this.warnings?.codeless);
@@ -64,6 +67,7 @@ export class Screen extends Component {
       }
     }
     await Promise.all([this.sending.load(), this.warnings?.load(), readReaders()]);
+    if (desk.isCorrecting) this.#originalElectorate = await api.get(`${desk.path}/registrars`);
     await this.#read();
     if (desk.isStored) this.#watch(); // Last, because nothing ends a screen that failed to load.
   }
@@ -100,6 +104,11 @@ export class Screen extends Component {
     });
   }
 
+  get #electorate() {
+    if (!(this.sending instanceof Opening)) return this.#originalElectorate;
+    return this.sending.unsentElectorate ?? this.warnings?.classes.electorate ?? { groups: [] };
+  }
+
   view() {
     const { desk, sending } = this;
     const review = this.#review;
@@ -115,7 +124,7 @@ export class Screen extends Component {
         ${review && !desk.election.first_round ? unelectableNotice(review.questions) : nothing}
         <div class="with-side">
           <div class="stack">
-            ${review ? [ballotPanel(desk, review, changeQuestion), unopposedView(review), ruleEffects(review)] : nothing}
+            ${review ? [ballotPanel(desk, review, changeQuestion, this.#electorate), unopposedView(review), ruleEffects(review)] : nothing}
             ${isShort ? this.#invitationPanel() : nothing}
           </div>
           <div class="stack">
@@ -141,8 +150,9 @@ export class Screen extends Component {
     const { desk, secrecy } = this;
     const dates = datesRow(desk);
     const readers = readersRow(desk.draft, desk.election);
+    const voters = html`${this.sending.voters()}<div>${electorateSentences(desk.draft, this.#electorate)}</div>`;
     const rows = [
-      [t("stage.voters"), this.sending.voters(), this.#changeLink("voters", t("stage.voters"))],
+      [t("stage.voters"), voters, this.#changeLink("voters", t("stage.voters"))],
       [dates.label, dates.text, this.#changeLink("dates", dates.label)],
       [t("summary.secrecy"), secrecy.text(), secrecy.link()],
       [readers.label, readers.text, nothing],

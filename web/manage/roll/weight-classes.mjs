@@ -30,6 +30,11 @@ export class WeightClasses extends Component {
     this.#doubleVotes = await readDoubleVotes(this.desk, groups);
   }
 
+  /** @returns {import("../review/electorate.mjs").Electorate} */
+  get electorate() {
+    return this.#shown;
+  }
+
   get isWaiting() {
     return this.#shown.keys_wanted - this.#shown.keys_ready > FEW_KEYS;
   }
