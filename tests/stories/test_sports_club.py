@@ -75,6 +75,7 @@ class Club:
         await page.get_by_role("link", name="Correct and send again").click()
         await page.get_by_label("The question", exact=True).click()
         await page.get_by_label("The question", exact=True).fill(MEANT)
+        await says(page, "A corrected ballot discards the 1 vote cast so far.")
         await look(page, "correction")
         await press(page, "Review")
         await says(page, "1 person has voted, and must vote again.")

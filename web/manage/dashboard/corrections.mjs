@@ -9,6 +9,7 @@ import { menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
 import { Component } from "../component.mjs";
 import { Dialog } from "../dialog.mjs";
+import { discardedVotesNotice } from "../draft/discarded-votes.mjs";
 import { Form } from "../form.mjs";
 import { keyed } from "../keyed.mjs";
 import { isRunning } from "../next.mjs";
@@ -33,9 +34,7 @@ export class Corrections extends Component {
     const hasCandidates = candidatesOf(election).length > 0;
     /** @type {Record<string, false | (() => unknown)>} */
     const remedies = {
-      ballot:
-        mayDraft() &&
-        (() => html`<a class="button main" href=${address(election.id, "reissue")}>${t("live.again")}</a>`),
+      ballot: mayDraft() && (() => this.#reissue()),
       notice: () => this.#notice(),
       withdrawal: electsPeople(election) && (() => this.withdrawals.form()),
       statement: hasCandidates && (() => this.#statement()),
@@ -55,6 +54,13 @@ export class Corrections extends Component {
   /** Says that the last correction is made. */
   outcome() {
     return this.#isDone && isRunning(this.desk.election) ? notice({ kind: "good", text: t("correct.done") }) : nothing;
+  }
+
+  #reissue() {
+    const { election } = this.desk;
+    const alternative = linkButton(t("correct.notice"), () => this.form.set({ remedy: "notice" }));
+    return html`${discardedVotesNotice(election, alternative)}
+      <a class="button main" href=${address(election.id, "reissue")}>${t("live.again")}</a>`;
   }
 
   #notice() {

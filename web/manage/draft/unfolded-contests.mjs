@@ -7,6 +7,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { Screen as ContestList } from "../contests/list.mjs";
 import { proposedTitle } from "../simple/starting-points.mjs";
 import { textField } from "./about.mjs";
+import { discardedVotesNotice } from "./discarded-votes.mjs";
 
 export class UnfoldedContests extends ContestList {
   /** @override */
@@ -24,6 +25,7 @@ export class UnfoldedContests extends ContestList {
     const { desk } = this;
     const description = textField(desk, "description", { hint: "", lines: true, maxlength: 5000 });
     return html`<p class="lead">${t(desk.election.status === "cancelled" ? "reissue.links" : "reissue.runs")}</p>
+      ${discardedVotesNotice(desk.election)}
       ${this.#hasOwnTitle ? textField(desk, "title", { hint: "" }) : nothing} ${desk.election.description ? description : nothing}`;
   }
 
