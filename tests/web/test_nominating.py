@@ -292,3 +292,21 @@ async def test_a_supporters_link_shows_its_nomination_first_and_reserved_seats_a
         await page.get_by_role("button", name="Stand as a candidate").first.click()
         await expect(page.get_by_role("group", name="Some seats are reserved").get_by_role("checkbox")).to_have_count(2)
         await look(page, "nominate-reserved")
+
+
+async def test_a_proposal_that_fits_nobody_is_marked_and_the_committee_names_the_member(club, console):
+    society = await Society().begin(club.town, {"title": "Chair"})
+    proposer = await society.account(NAMES[0])
+    await society.nominations("POST", "/proposals", {"nominee": "Dave Osei"}, proposer)
+    await club.town.caught_up()
+    async with console.at(f"{society.id}/nominations") as sue:
+        page = sue.page
+        await says(page, "No member found")
+        await press(page, "Dave Osei")
+        await press(page, "Enter a written consent")
+        await page.get_by_label("The nominee on the roll").fill(NAMES[1])
+        await press(page, "Save")
+        await says(page, "1 nomination waits for your decision.")
+    await club.town.caught_up()
+    [entry] = (await society.nominations())["nominations"]
+    assert [member["name"] for member in (entry["member"], *entry["supporters"])] == [NAMES[1], NAMES[0]]

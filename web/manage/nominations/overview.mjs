@@ -17,6 +17,9 @@ const STATES = ["consented", "proposed", "accepted", "rejected", "withdrawn"];
 export const waiting = ({ call, nominations }) =>
   nominations.filter((nomination) => nomination.state === "consented" && !seeksSupport(nomination, call.supporters));
 
+/** Tells whether a proposal fits no single member, so that nobody was asked to agree. @param {Nomination} nomination */
+export const isUnmatched = ({ state, member, left_roll: hasLeft }) => state === "proposed" && !member && !hasLeft;
+
 /** The names of those who are accepted for several positions. @param {List} list */
 export function doubleCandidates({ nominations }) {
   const accepted = nominations.filter(({ state }) => state === "accepted");
@@ -28,7 +31,7 @@ export function doubleCandidates({ nominations }) {
 /** Those that need action come first. @param {List} list @param {(id: string) => void} open */
 export function nominationsTable(list, open) {
   const { positions, order } = list.call;
-  const urgent = [...waiting(list), ...list.nominations.filter((own) => hasDepartures(own, list))];
+  const urgent = [...waiting(list), ...list.nominations.filter((own) => hasDepartures(own, list) || isUnmatched(own))];
   const rank = (/** @type {Nomination} */ own) => (urgent.includes(own) ? -1 : STATES.indexOf(own.state));
   const sorted = [...list.nominations].sort(
     (a, b) => rank(a) - rank(b) || order.indexOf(a.position) - order.indexOf(b.position),
@@ -36,7 +39,8 @@ export function nominationsTable(list, open) {
   const rows = sorted.map((own) => [
     linkButton(asWritten(own.name || t("committee.erased")), () => open(own.id)),
     asWritten(positions[own.position].title),
-    html`${stateTag(own, t(stateKey(own, list)))} ${hasDepartures(own, list) ? html`<span class="tag warn">${t("nominations.check")}</span>` : nothing}`,
+    html`${stateTag(own, t(stateKey(own, list)))} ${hasDepartures(own, list) ? html`<span class="tag warn">${t("nominations.check")}</span>` : nothing}
+      ${isUnmatched(own) ? html`<span class="tag warn">${t("nominations.unmatched.tag")}</span>` : nothing}`,
   ]);
   const columns = ["nominee", "position", "state"].map((name) => ({ label: t(`nominations.${name}`) }));
   return rows.length

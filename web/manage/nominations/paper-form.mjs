@@ -8,6 +8,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { Form } from "../form.mjs";
+import { isUnmatched } from "./overview.mjs";
 
 /** @param {import("../desk.mjs").Desk} desk @param {import("./screen.mjs").List} list @param {string} [id] Of the one to correct. */
 export function paperForm(desk, { call, nominations }, id) {
@@ -28,7 +29,8 @@ export function paperForm(desk, { call, nominations }, id) {
   const confirmed = known?.confirmed_details ? limitsOf(position()) : [];
   const editable = () => ({ ...position(), details: position().details?.filter((own) => !confirmed.includes(own)) });
   const view = () => html`
-    ${known ? nothing : [form.field("position", { label: t("nominations.position"), options }), field("member")]}
+    ${known ? nothing : form.field("position", { label: t("nominations.position"), options })}
+    ${!known || isUnmatched(known) ? field("member") : nothing}
     ${profileFields(editable(), profileOf(position(), form.values), (change) => form.set(change), desk)}
     ${field("supporters")} <p>${t("nominations.paper.consent")}</p>`;
 
@@ -48,19 +50,26 @@ export function paperForm(desk, { call, nominations }, id) {
     });
   }
 
+  /** Saves the entry. One that names the member of an unmatched proposal replaces it. @param {{member: string, supporters: string[]}} body */
+  async function save(body) {
+    const path = `/api/nominations/${desk.election.id}/entries`;
+    if (!known) return api.post(path, body);
+    if (!(body.member && isUnmatched(known))) return api.put(`${path}/${id}`, { ...body, version: known.version });
+    const proposers = (known.supporters ?? []).flatMap(({ id }) => (known.supporters_left?.includes(id) ? [] : id));
+    await api.post(path, { ...body, supporters: [...proposers, ...body.supporters] });
+    return api.delete(`${path}/${id}`);
+  }
+
   async function run() {
     const { values } = form;
     if (!values.name.trim()) throw new Stopped(t("nominate.empty"), "name");
     const [[member = ""], supporters] = [await members(values.member), await members(values.supporters)];
     const body = { ...profileOf(position(), values), position: Number(values.position), member, supporters };
-    const path = `/api/nominations/${desk.election.id}/entries`;
-    await (known ? api.put(`${path}/${id}`, { ...body, version: known.version }) : api.post(path, body)).catch(
-      (error) => {
-        throw ["UnknownVoter", "AmbiguousMember"].includes(error.refusal) && error.values.name
-          ? unknown(error.values.name)
-          : error;
-      },
-    );
+    await save(body).catch((error) => {
+      throw ["UnknownVoter", "AmbiguousMember"].includes(error.refusal) && error.values.name
+        ? unknown(error.values.name)
+        : error;
+    });
   }
 
   return { title: known ? "correct" : "paper", form, view, actions: [{ label: "save", run }] };
