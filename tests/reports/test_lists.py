@@ -6,7 +6,7 @@ import re
 import msgspec
 import pytest
 
-from ballot.people.results import result_sheet, result_text
+from ballot.people.results import question_lines, result_sheet, result_text
 from ballot.replay.audit.report import RulingReport
 from ballot.replay.audit.show import _ruling_line
 from ballot.reports.catalogue import catalogue
@@ -170,3 +170,15 @@ def test_names_with_commas_are_separated_by_semicolons():
     rules = {"lists": [{"name": "Red", "candidates": people}], "formula": "dhondt", "exhausted": "vacant", "seats": 2}
     record = recorded(contest(Question("?", "closed_list", people, 1, rules), [((4,), 1)]))
     assert "Martin, Thomas; Paul, Simon. Reserves, in order: Frank, Anna; Kai." in told(record)
+
+
+def test_the_unelected_of_a_french_list_are_not_called_its_substitutes():
+    [port] = ported([closed("ABC D", [5, 1], seats=1)], ["fr"])
+    assert "Suivants de liste" in " ".join(port["texts"]["fr"])
+
+
+def test_the_terminal_states_a_resignation_once_with_its_reason():
+    record = closed("ABC D", [5, 1], [ruling("resigned", "A")], seats=1)
+    record.rulings[0] = msgspec.structs.replace(record.rulings[0], reason="Moved.")
+    text = " ".join(question_lines(record, 0))
+    assert text.count("A resigned.") == 1 and "A resigned. The reason: “Moved.” B takes" in text

@@ -67,7 +67,7 @@ def _verdict(question: Question | None, decision: Decision, vacant: int, rejecte
         else:
             yield from why_open(question, reason, detail, has_winners=bool(decision.seats))
     if vacant and not named:
-        yield phrase("decision.vacant")
+        yield phrase("decision.off_ballot" if len(decision.rounds) > 1 else "decision.vacant")
 
 
 def _rejects_candidate(decision: Decision) -> bool:
@@ -273,5 +273,5 @@ def unopposed_statement(decision: Decision) -> ResultStatement:
     elif decision.open_seats:
         phrases.append(phrase("charts.seats.open", count=decision.open_seats))
     if decision.open_seats > len(decision.passed_over):
-        phrases.append(phrase("decision.vacant"))
+        phrases.append(phrase("decision.vacant" if decision.seats or decision.passed_over else "decision.off_ballot"))
     return state("verdict", "decision", *phrases)

@@ -57,7 +57,7 @@ def holder_statements(decision: Decision) -> Iterator[ResultStatement]:
     for entry in decision.lists or ():
         if entry.holders:
             holders = phrase("charts.lists.holders", list=entry.name, names=listed(entry.holders))
-            reserves = [phrase("decision.reserves", names=listed(entry.reserves, ", "))] if entry.reserves else []
+            reserves = [phrase("charts.lists.reserves", names=listed(entry.reserves, ", "))] if entry.reserves else []
             yield state("reason", "decision", holders, *reserves)
         if _vacancies(entry):
             yield state("reason", "decision", phrase("charts.lists.short", list=entry.name, count=_vacancies(entry)))

@@ -96,6 +96,21 @@ def in_round(number: int, statements: Iterable[ResultStatement]) -> list[ResultS
     return [replace(statement, round=number) for statement in statements]
 
 
+def without_repeats(statements: Iterable[ResultStatement]) -> list[ResultStatement]:
+    """Puts a ruling with its reason in the place of the bare sentence, for a reader who gets both."""
+    merged: list[ResultStatement] = []
+    places: dict[tuple[str, str], int] = {}
+    for statement in statements:
+        fact = statement.key, str(statement.values.get("name"))
+        if statement.topic == "decision":
+            places[fact] = len(merged)
+        if statement.topic == "history" and fact in places and phrase("ruling.taken_back") not in statement.more:
+            merged[places.pop(fact)] = statement
+        else:
+            merged.append(statement)
+    return merged
+
+
 def only(statements: Iterable[ResultStatement], *kinds: StatementRole | StatementTopic) -> list[ResultStatement]:
     """Those with any of these roles or topics."""
     return [statement for statement in statements if statement.role in kinds or statement.topic in kinds]

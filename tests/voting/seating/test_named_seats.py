@@ -82,7 +82,8 @@ def test_two_nominees_for_two_offices_need_a_vote():
 
 def test_with_too_few_nominees_the_last_offices_stay_vacant():
     short = "There were not enough candidates."
-    assert without_vote(drafted(POSITION, called())) == [f"Not filled: Representative and Deputy. {short}"]
+    off_ballot = "Seats that had no candidate at the start were not on the ballot."
+    assert without_vote(drafted(POSITION, called())) == [f"Not filled: Representative and Deputy. {off_ballot}"]
     alone = drafted(POSITION, called(nominee("Ada")))
     assert without_vote(alone) == [
         f"Elected unopposed, without a vote: Ada (Representative). Not filled: Deputy. {short}"
@@ -93,7 +94,7 @@ def test_with_too_few_nominees_the_last_offices_stay_vacant():
     assert [own.rules for own in contests_of(without_contests(alone))] == [RULES]
     asked = drafted(POSITION, called(nominee("Ada"), unopposed="yes_no"))
     assert asked.questions[0].text.startswith("5a (Representative): ")
-    assert without_vote(asked) == [f"Not filled: Deputy. {short}"]
+    assert without_vote(asked) == [f"Not filled: Deputy. {off_ballot}"]
 
 
 @pytest.mark.parametrize(

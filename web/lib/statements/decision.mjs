@@ -65,7 +65,8 @@ function* verdictOn(question, decision, vacant, rejected) {
     else if (reason === "none_of_these" && rejected) yield phrase("charts.open.rejected", { name: rejected });
     else if (!["elected", "nobody"].includes(reason)) yield whyOpen(question, reason, detail, seats.length > 0);
   }
-  if (vacant && !named.length) yield phrase("decision.vacant");
+  if (vacant && !named.length)
+    yield phrase((decision.rounds?.length ?? 0) > 1 ? "decision.off_ballot" : "decision.vacant");
 }
 
 /** @param {Partial<Question>} question @param {string} reason @param {string} detail @param {boolean} hasWinners */
@@ -288,6 +289,7 @@ export function unopposedStatement(decision) {
   phrases.push(...acceptances(decision), ...gone.map(passedOver));
   if (named.length) phrases.push(phrase("charts.seats.open.named", { names: listed(named) }));
   else if (count) phrases.push(phrase("charts.seats.open", { count }));
-  if (count > gone.length) phrases.push(phrase("decision.vacant"));
+  if (count > gone.length)
+    phrases.push(phrase(decision.seats?.length || gone.length ? "decision.vacant" : "decision.off_ballot"));
   return state("verdict", "decision", ...phrases);
 }

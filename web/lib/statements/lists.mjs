@@ -45,7 +45,7 @@ export function listsWith(question, people) {
 export function* holderStatements({ lists = [] }) {
   for (const entry of lists) {
     const { name: list, holders, reserves } = entry;
-    const next = reserves.length ? [phrase("decision.reserves", { names: listed(reserves, ", ") })] : [];
+    const next = reserves.length ? [phrase("charts.lists.reserves", { names: listed(reserves, ", ") })] : [];
     if (holders.length)
       yield state("reason", "decision", phrase("charts.lists.holders", { list, names: listed(holders) }), ...next);
     if (vacancies(entry))

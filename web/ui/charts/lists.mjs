@@ -71,8 +71,8 @@ const seatLine = (picture, seats, note = "") =>
 function seatsView({ seats, holders, reserves }) {
   const vacant = seats - holders.length;
   const picture = [discs(holders.length, "filled"), discs(vacant, "vacant")];
-  const next = phrase("decision.reserves", { names: listed(reserves, ", ") });
   const { separator } = listed(holders, ", ");
+  const next = phrase("charts.lists.reserves", { names: listed(reserves, ", ") });
   return html`${seatLine(picture, seats, vacant ? t("charts.lists.vacant", { count: vacant }) : "")}
     ${holders.length ? html`<p class="list-holders">${holders.map((name, at) => [at ? separator : "", asWritten(name)])}</p>` : nothing}
     ${reserves.length ? html`<p class="list-reserves">${viewOf(next)}</p>` : nothing}`;
