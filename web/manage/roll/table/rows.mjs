@@ -1,8 +1,7 @@
 // @ts-check
 // The rows of the table: the file's own cells, and at the end what becomes of each. Only a page of them is drawn.
 
-import { bare, normalAddress } from "../../../lists/cells.mjs";
-import { canVote } from "../../../lists/checking/outcomes.mjs";
+import { canVote, readCorrection } from "../../../lists/checking/outcomes.mjs";
 import { saysTotal } from "../../../lists/remarks.mjs";
 import { asWritten } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
@@ -127,9 +126,11 @@ export class Rows {
     const line = String(row.line);
     if (this.#typing?.id === id && this.#typing.part === part) {
       /** @param {KeyboardEvent & {target: HTMLInputElement}} event */
-      const onKey = ({ key, target }) => {
-        if (key === "Enter") this.#takeAddress(entry, target.value);
-        if (key === "Escape") this.#endTyping();
+      const onKey = (event) => {
+        if (event.key === "Escape") this.#endTyping();
+        if (event.key !== "Enter") return;
+        event.preventDefault(); // Otherwise it presses the button that gets the focus.
+        this.#takeAddress(entry, event.target.value);
       };
       /** @param {{target: HTMLInputElement}} event */
       const onChange = ({ target }) => this.#typing && this.#takeAddress(entry, target.value, false);
@@ -150,7 +151,7 @@ export class Rows {
   /** @param {Entry} entry @param {string} typed */
   #takeAddress({ id }, typed, movesFocus = true) {
     const address = typed.trim();
-    if (this.#typing && address && !normalAddress(bare(address))) {
+    if (this.#typing && address && !readCorrection(address).email) {
       this.#typing.isWrong = true;
       return this.desk.page.update();
     }
