@@ -21,6 +21,9 @@ from tests.world.keys import DATA
 
 ROOT = Path(__file__).parents[1]
 INTERNAL = {
+    "request-key",
+    "request-content",
+    "request-fingerprint",
     *("agree", "change-members", "code-challenge", "code-login", "command", "device", "node-record"),
     *(
         "agenda",

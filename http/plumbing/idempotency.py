@@ -40,7 +40,7 @@ class KeyedRequest:
 
     @cached_property
     def key(self) -> bytes:
-        return self._vault.request_tag(frame("key", derive_id(self._req, self.user or b"")))
+        return self._vault.request_tag(frame("request-key", derive_id(self._req, self.user or b"")))
 
     @cached_property
     def content(self) -> bytes:
@@ -52,7 +52,7 @@ class KeyedRequest:
         """Returns the command with what the leader compares, if anything. `content` is as in `Services.record`."""
         salt = secrets.token_bytes(SALT_BYTES)
         if content is not None:
-            key = self._vault.request_tag(frame("key", c.natural_key(command) or b""))
+            key = self._vault.request_tag(frame("request-key", c.natural_key(command) or b""))
             omits_voters = isinstance(command, c.AddVoters | c.EditRoll)
             return WithIdempotencyKey(key, self._content_tag(key, content), salt, omits_voters, encoded)
         if self.has_fingerprint and not self.is_bound:
@@ -60,7 +60,7 @@ class KeyedRequest:
         return None
 
     def _content_tag(self, key: bytes, content: bytes) -> bytes:
-        return self._vault.request_tag(frame("content", key, content))
+        return self._vault.request_tag(frame("request-content", key, content))
 
 
 keyed_request: ContextVar[KeyedRequest | None] = ContextVar("keyed_request", default=None)

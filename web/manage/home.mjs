@@ -11,8 +11,7 @@ import { wasInvited } from "./dashboard/invitations.mjs";
 import { kept } from "./draft/keep.mjs";
 import { electionList } from "./election-list.mjs";
 import { unfinishedCopyNotes } from "./meeting/unfinished-copies.mjs";
-import { hasEverybodyVoted, holdsTheOnlyKey, isDeleted, nextStep, votesIn } from "./next.mjs";
-import { awaitsTicks } from "./paper/wait.mjs";
+import { awaitsTicks, hasEverybodyVoted, holdsTheOnlyKey, isDeleted, nextStep, votesIn } from "./next.mjs";
 import { address, NEW } from "./route.mjs";
 import { mayDraft } from "./stages.mjs";
 

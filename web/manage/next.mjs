@@ -1,7 +1,6 @@
 // What an election needs next: the screen to go to, and the sentence that says so (a key of the messages).
 
 import { traitsOf } from "../schemes/index.mjs";
-import { awaitsTicks } from "./paper/wait.mjs";
 
 /** @typedef {{screen: string, key: string, values?: Record<string, string | number>, kind?: "good" | "warn" | ""}} Step */
 
@@ -71,6 +70,15 @@ export function missing(election) {
     isLate && { screen: "dates", key: "next.dates" },
   ].filter(Boolean);
 }
+
+/** Allows paper ballots in a draft. Its count then waits, so that papers which are opened after the deadline still count. */
+export const WITH_PAPER = { paper: true, count_waits: true, counts_at: null };
+
+/** Tells whether its count will wait for the papers. @param {{paper?: boolean, count_waits?: boolean, counts_at?: string | null}} election */
+export const waitsForPapers = ({ paper, count_waits: waits, counts_at: time }) => Boolean(paper && waits && !time);
+
+/** Tells whether voting has closed, and the committee has yet to say who voted on paper. @param {{paper?: boolean, count_waits_for?: string | null}} election */
+export const awaitsTicks = ({ paper, count_waits_for: reason }) => Boolean(paper) && reason === "organiser";
 
 /** @returns {Step} */
 export function nextStep(election, moment) {

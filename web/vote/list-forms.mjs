@@ -1,8 +1,8 @@
 // @ts-check
 // The ballot for lists and cumulative votes. `loadForms` in question.mjs loads it only for a vote that has them.
 
+import { MAX_OPTIONS } from "../lib/counting/limits.mjs";
 import { listNumbers, listsOf, membersOf, perCandidate } from "../lib/counting/list-rules.mjs";
-import { MAX_OPTIONS } from "../lib/definitions/size.mjs";
 import { asWritten, choice } from "../ui/components.mjs";
 import { locale, parts, plainDigits, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";

@@ -27,7 +27,7 @@ KEY_REUSED = Refusal(
 
 
 def fingerprint(content: bytes, salt: bytes, voters: Sequence[bytes] = ()) -> bytes:
-    return hmac.digest(salt, frame("request", content, *voters), "sha256")[:TAG_BYTES]
+    return hmac.digest(salt, frame("request-fingerprint", content, *voters), "sha256")[:TAG_BYTES]
 
 
 def nameless_edit(wrapper: WithIdempotencyKey, command: c.Command) -> c.AddVoters | c.EditRoll | None:

@@ -6,8 +6,11 @@ import pytest
 
 from ballot.projections.elections.queries import ElectionRow
 from ballot.projections.jobs import notifying
+from ballot.voting.drafts.documents import encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
 
 CLOSED_AT, ALLOWED_AT = 10, 20
+WITH_PAPER = encode_draft(ElectionDraft("Vote", [], 0, 0, paper=True), unfinished=True)
 
 
 def closed(**more):
@@ -19,12 +22,15 @@ def closed(**more):
     ("row", "index", "kind"),
     [
         (closed(), CLOSED_AT, "paper"),
-        (closed(count_held=True), CLOSED_AT, None),
-        (closed(count_allowed_at=ALLOWED_AT), CLOSED_AT, None),
-        (closed(count_allowed_at=ALLOWED_AT), ALLOWED_AT, "paper"),
+        (closed(count_held=True, counts_us=1), CLOSED_AT, None),
+        (closed(count_allowed_at=ALLOWED_AT, counts_us=1), CLOSED_AT, None),
+        (closed(count_allowed_at=ALLOWED_AT, counts_us=1), ALLOWED_AT, "paper"),
+        (closed(count_held=True, voted_offline=0), CLOSED_AT, None),
+        (closed(count_held=True, voted_offline=0, draft=WITH_PAPER), CLOSED_AT, "paper"),
+        (closed(count_allowed_at=ALLOWED_AT, draft=WITH_PAPER), ALLOWED_AT, None),
     ],
 )
-async def test_they_are_asked_once_the_ballots_can_be_entered(monkeypatch, row, index, kind):
+async def test_they_are_asked_once_the_paper_ballots_depend_on_them(monkeypatch, row, index, kind):
     async def no_rows(*_):
         return []
 

@@ -4,6 +4,8 @@ import { CONDITIONS, SEAT_RULES } from "./conditions.mjs";
 
 export const NO_NUMBER = -1;
 export const MOST_POINTS = 100;
+export const MAX_OPTIONS = 200;
+export const MAX_LIST_PEOPLE = 1000;
 
 const isInt = Number.isSafeInteger;
 

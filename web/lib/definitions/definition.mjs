@@ -3,7 +3,7 @@
 import { DEFINITIONS } from "../../schemes/definitions.mjs";
 import { conditionsFlaw, groupsCountedApart, isByHeads } from "../counting/conditions.mjs";
 import { FORMS } from "../counting/forms.mjs";
-import { MOST_POINTS } from "../counting/limits.mjs";
+import { MAX_OPTIONS, MOST_POINTS } from "../counting/limits.mjs";
 import { listsOf } from "../counting/list-rules.mjs";
 import { seatRulesFlaw } from "../counting/seat-rules.mjs";
 import { traitsOf } from "../counting/traits.mjs";
@@ -15,7 +15,7 @@ import { DefinitionError, demand, hasExactly, isHex, isInt, isObject, isText, MA
 import { DocumentError, decode } from "./document.mjs";
 import { isShown, OTHER, textsFit, writeInFlaw } from "./names.mjs";
 import { isOneOffice } from "./one-office.mjs";
-import { fitsOneCount, hasAllowedSize, MAX_OPTIONS } from "./size.mjs";
+import { fitsOneCount, hasAllowedSize } from "./size.mjs";
 
 export { DefinitionError };
 

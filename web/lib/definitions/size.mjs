@@ -1,10 +1,9 @@
 // @ts-check
 // How many candidates a question and a whole ballot may have.
 
+import { MAX_LIST_PEOPLE, MAX_OPTIONS } from "../counting/limits.mjs";
 import { traitsOf } from "../counting/traits.mjs";
 
-export const MAX_OPTIONS = 200;
-export const MAX_LIST_PEOPLE = 1000;
 const MAX_FIGURES = 200_000;
 const LONG_LISTS_SINCE = 9;
 

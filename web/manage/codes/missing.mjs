@@ -4,7 +4,7 @@ import { asWritten, button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
-import { WITH_PAPER } from "../paper/wait.mjs";
+import { WITH_PAPER } from "../next.mjs";
 import { wholeRoll } from "../roll/roll-pages.mjs";
 import { loadCodeTools } from "./loading.mjs";
 import { someOf } from "./names.mjs";

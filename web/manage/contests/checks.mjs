@@ -2,9 +2,8 @@
 // The mistakes in a contest that can be shown at a field. The nodes check how its rules work together.
 
 import { conditionsOf, hasSimpleMajority } from "../../lib/counting/conditions.mjs";
-import { MOST_POINTS } from "../../lib/counting/limits.mjs";
+import { MAX_LIST_PEOPLE, MAX_OPTIONS, MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
-import { MAX_LIST_PEOPLE, MAX_OPTIONS } from "../../lib/definitions/size.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { isCount, typedAmount, typedShare } from "./amounts.mjs";
 import {

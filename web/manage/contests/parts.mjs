@@ -1,8 +1,7 @@
 // @ts-check
 // The parts that every contest has: its question, its candidates or answers, who votes, and the method.
 
-import { MOST_POINTS } from "../../lib/counting/limits.mjs";
-import { MAX_SEATS } from "../../lib/counting/list-rules.mjs";
+import { MAX_OPTIONS, MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
@@ -50,7 +49,7 @@ export function seatsField(form) {
   const { contest } = form;
   const onInput = (/** @type {string} */ count) => form.change(withSeats(contest, Number(count)));
   const label = t(contest.rules.things ? "kind.chosen" : "kind.seats");
-  const most = Math.max(hasLists(contest) ? MAX_SEATS : MOST_SEATS, seatsOf(contest));
+  const most = Math.max(hasLists(contest) ? MAX_OPTIONS : MOST_SEATS, seatsOf(contest));
   return form.select("seats", label, seatsOf(contest), numbers(1, most), onInput);
 }
 

@@ -12,8 +12,7 @@ import { listSentences, majoritySentence, worded } from "../../ui/rules.mjs";
 import { hasLists, listsOf, typedContest } from "../contests/contest.mjs";
 import { questionOf } from "../contests/tidy.mjs";
 import { closing } from "../dashboard/figures.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
-import { waitsForPapers } from "../paper/wait.mjs";
+import { holdsTheOnlyKey, waitsForPapers } from "../next.mjs";
 import { keptList } from "./keep.mjs";
 
 /**

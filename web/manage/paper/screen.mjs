@@ -11,7 +11,7 @@ import { lacksNames, openFirst } from "../codes/names.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { screenTitle } from "../frame.mjs";
-import { isRunning } from "../next.mjs";
+import { awaitsTicks, isRunning } from "../next.mjs";
 import { isCountHeld } from "../result/count-wait.mjs";
 import { RollList } from "../roll/roll-list.mjs";
 import { PaperForm } from "./form.mjs";
@@ -19,7 +19,6 @@ import { ballotPaper, needsClassNoted, sheetWords } from "./sheet.mjs";
 import { summary } from "./summary.mjs";
 import { pilesOf } from "./typing.mjs";
 import { PaperVotes } from "./votes.mjs";
-import { awaitsTicks } from "./wait.mjs";
 
 /** @import { Schemas } from "#api" */
 

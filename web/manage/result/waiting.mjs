@@ -5,7 +5,7 @@ import { notice, progress } from "../../ui/components.mjs";
 import { annulment, replacementLabel } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { awaitsTicks } from "../paper/wait.mjs";
+import { awaitsTicks } from "../next.mjs";
 import { address } from "../route.mjs";
 import { takesTurns } from "../trustee-keys.mjs";
 import { heldCount, isCountHeld } from "./count-wait.mjs";

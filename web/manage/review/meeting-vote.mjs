@@ -6,8 +6,7 @@ import { nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { unelectableNotice } from "../contests/unelectable.mjs";
 import { Edit } from "../draft/edit.mjs";
-import { nomineeNotices } from "./nominees.mjs";
-import { nearMatchQuestion, openNearMatch, ruleEffects } from "./rule-effects.mjs";
+import { nearMatchQuestion, nomineeNotices, openNearMatch, ruleEffects } from "./rule-effects.mjs";
 
 /** @import { Election } from "../desk.mjs" */
 

@@ -1,10 +1,10 @@
 // @ts-check
 // What the rules will do: who stands for several offices, who shares each limit, and which spellings are in doubt.
 
-import { asWritten, button } from "../../ui/components.mjs";
+import { asWritten, button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { sameKey, spellingsOf } from "../contests/people.mjs";
+import { isNamedIn, sameKey, spellingsOf } from "../contests/people.mjs";
 import { keep, kept } from "../draft/keep.mjs";
 import { address } from "../route.mjs";
 import { candidatesWith, spellAlike, tellApart } from "./near-matches.mjs";
@@ -84,3 +84,9 @@ export function nearMatchQuestion({ id, meeting }, contests, match, onChange) {
     <div class="actions">${same.length ? same : elsewhere} ${different}</div>
   </fieldset>`;
 }
+
+/** Warns of a Yes/No question that elects somebody whom it does not name. @param {import("../contests/contest.mjs").Contest[]} contests */
+export const nomineeNotices = (contests) =>
+  contests.flatMap(({ text, nominee: name }) =>
+    name && !isNamedIn(text, name) ? [notice({ kind: "warn", text: t("effects.nominee", { name }) })] : [],
+  );

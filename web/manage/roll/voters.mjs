@@ -11,7 +11,7 @@ import { lettersNote, savedNote } from "../codes/notes.mjs";
 import { WayQuestion } from "../codes/way.mjs";
 import { Component } from "../component.mjs";
 import { screenTitle } from "../frame.mjs";
-import { WITH_PAPER } from "../paper/wait.mjs";
+import { WITH_PAPER } from "../next.mjs";
 import { unusedGroups } from "../questions/groups.mjs";
 import { readRoute } from "../route.mjs";
 import { readRoundSecrecy } from "../secrecy.mjs";

@@ -1,9 +1,9 @@
 // @ts-check
 // The fields of a definition that only the mix-net has (section 13). Only their form is checked here: see keys.mjs.
 
+import { MAX_OPTIONS } from "../../lib/counting/limits.mjs";
 import { demand, hasExactly, isHex, isInt, isText, MAX_NAME } from "../../lib/definitions/checking.mjs";
 import { isShown } from "../../lib/definitions/names.mjs";
-import { MAX_OPTIONS } from "../../lib/definitions/size.mjs";
 import { checkWeightClasses, MAX_WEIGHT_CLASSES } from "../../lib/definitions/weight-classes.mjs";
 import { isThreshold, MAX_WIDTH, widthOf } from "./limits.mjs";
 
