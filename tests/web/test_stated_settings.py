@@ -91,3 +91,13 @@ def test_weights_quorums_and_the_runoff_are_spelled_out():
     }
     for sentence, text in zip(cases, reviews(list(cases.values())), strict=True):
         assert sentence in text
+
+
+def test_a_runoff_is_not_said_to_go_to_the_most_votes_while_conditions_still_hold():
+    script = """const { seatSentences } = await import("./web/ui/rules.mjs");
+        const { t } = await import("./web/ui/i18n.mjs");
+        for (const majority of [{ needs: ">1/2" }, { conditions: [{ needs: ">1/2" }, { needs: 7 }] }]) {
+          const rules = { ...majority, further_rounds: [{ field: "all" }] };
+          answer(seatSentences({ method: "plurality", rules }).includes(t("rule.round.most")));
+        }"""
+    assert run_in_page(script, "review") == [True, False]

@@ -188,7 +188,13 @@ export function seatSentences({ method, rules = {}, oneOffice }, inMeeting = fal
       majority || (traitsOf(method).ticks && t("rule.round.most")),
     ];
   };
-  const { listed, isRepeated } = distinctRounds(rounds);
+  // Unlike a single majority, conditions hold until a round states another.
+  let { conditions } = traitsOf(method).isMotion ? {} : rules;
+  const withConditions = (further) => {
+    if (further.needs || further.of || further.conditions) conditions = further.conditions;
+    return conditions ? { ...further, conditions } : further;
+  };
+  const { listed, isRepeated } = distinctRounds(rounds.map(withConditions));
   return [
     ...limits.flatMap(limit),
     terms && t("rule.terms", { terms: terms.join(", ") }),

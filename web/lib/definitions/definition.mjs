@@ -3,7 +3,7 @@
 import { DEFINITIONS } from "../../schemes/definitions.mjs";
 import { conditionsFlaw, groupsCountedApart, isByHeads } from "../counting/conditions.mjs";
 import { FORMS } from "../counting/forms.mjs";
-import { MAX_OPTIONS, MOST_POINTS } from "../counting/limits.mjs";
+import { MAX_LIST_PEOPLE, MAX_OPTIONS, MOST_POINTS } from "../counting/limits.mjs";
 import { listsOf } from "../counting/list-rules.mjs";
 import { seatRulesFlaw } from "../counting/seat-rules.mjs";
 import { traitsOf } from "../counting/traits.mjs";
@@ -15,11 +15,12 @@ import { DefinitionError, demand, hasExactly, isHex, isInt, isObject, isText, MA
 import { DocumentError, decode } from "./document.mjs";
 import { isShown, OTHER, textsFit, writeInFlaw } from "./names.mjs";
 import { isOneOffice } from "./one-office.mjs";
-import { fitsOneCount, hasAllowedSize } from "./size.mjs";
 
 export { DefinitionError };
 
 const MAX_QUESTIONS = 50;
+const MAX_FIGURES = 200_000;
+const LONG_LISTS_SINCE = 9;
 const [MAX_TITLE, MAX_TEXT] = [200, 2000];
 const MAX_ABOUT = 12_000;
 const MAX_DECIMALS = 9;
@@ -287,6 +288,26 @@ export function readQuestion(value) {
   demand(!value.shuffle || !traitsOf(method).isMotion, "a motion is shuffled");
   demand(!value.shuffle || !traitsOf(method).hasLists, "lists are shuffled");
   return { ...question, fullText: value.full_text ?? "", shuffle: value.shuffle ?? false };
+}
+
+/** @typedef {{method: string, options: string[], candidates: string[]}} SizedQuestion */
+
+/** @param {SizedQuestion} question */
+function hasAllowedSize({ method, options, candidates }) {
+  if (!options.length) return false;
+  if (!traitsOf(method).hasLists) return candidates.length <= MAX_OPTIONS;
+  return options.length <= MAX_LIST_PEOPLE && candidates.length - options.length <= MAX_OPTIONS;
+}
+
+/** Tells whether the result fits into one entry, by the rules of this version. @param {SizedQuestion[]} questions */
+function fitsOneCount(questions, rulesVersion = 0) {
+  let figures = 0;
+  for (const { method, candidates } of questions) {
+    if (rulesVersion >= LONG_LISTS_SINCE && traitsOf(method).hasLists) figures += candidates.length;
+    else if (candidates.length > MAX_OPTIONS) return false;
+    else figures += candidates.length ** 2;
+  }
+  return figures <= MAX_FIGURES;
 }
 
 function checkQuestion(question) {

@@ -35,9 +35,7 @@ function ruleSentence(question) {
 /** Adds the runoff that follows a missed majority unless the rules announce other rounds. @param {Question} question */
 function withUsualRunoff(question) {
   const hasRunoff = !traitsOf(question.method).isMotion && !isYesNo(question) && conditionsOf(question).length > 0;
-  const { conditions } = question.rules ?? {};
-  const runoff = conditions ? { conditions } : {}; // Unlike a single majority, these hold in every round.
-  return hasRunoff ? { ...question, rules: { further_rounds: [runoff], ...question.rules } } : question;
+  return hasRunoff ? { ...question, rules: { further_rounds: [{}], ...question.rules } } : question;
 }
 
 /** Says what a voter can mark, and how unusual marks count. @param {Question} question */
