@@ -168,6 +168,8 @@ class Association:
         await press(page, de("live.close"))
         await confirm(page, de("live.close"))
         await press(page, de("paper.go"))
+        await press(page, de("paper.ticks.done"))
+        await confirm(page, de("paper.ticks.done"))
         await self.type_totals(page, {"Sabine Kurz": 1, "Timo Lang": 3, "Ungültig": 1}, 0)
         await self.type_totals(page, {"Ayşe": 4, "Bernd": 6, "Carla": 3, "Dirk": 2, "Leer": 1}, 1)
         await self.type_totals(page, {"Ja": 1, "Nein": 4}, 2)
