@@ -40,11 +40,11 @@ def test_another_method_and_back_loses_no_name_and_no_list():
 
 
 def test_typing_another_name_over_a_nominee_is_a_fault_but_other_wordings_are_not():
-    script = """const { rewording } = await import("./web/manage/contests/people.mjs");
+    script = """
         const edits = [["Elect Mei Wu?", "Elect Ida Lund?"], ["Elect Mei Wu?", "Dr Wu?"], ["Our chair?", "The chair?"]];
         for (const [text, typed] of edits) {
           const motion = typedContest({ text, method: "motion", candidates, nominee: "Mei Wu" });
-          answer(faults({ ...motion, ...rewording(motion, typed) }));
+          answer(faults({ ...motion, text: typed }));
         }"""
     assert run_in_page(EDITOR + script, "contests") == [["question"], [], []]
 

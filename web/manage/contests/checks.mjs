@@ -133,7 +133,8 @@ function* inVotes({ rules, max_choices: count }) {
 
 /** @param {Contest} contest @returns {Generator<Finding>} */
 function* inAnswers(contest) {
-  const { candidates, nominee: name, hadNominee } = contest;
+  const { candidates, nominee: name, savedText = "" } = contest;
+  const hadNominee = mentionsNominee({ ...contest, text: savedText });
   if (name && hadNominee && !mentionsNominee(contest)) yield ["question", "text", "questions.text.nominee", { name }];
   const words = candidates.map(({ name }) => name.trim().toLowerCase());
   const unclear = words.findIndex((word, at) => !word || words.indexOf(word) < at);

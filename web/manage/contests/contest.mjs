@@ -21,7 +21,7 @@ import { defaultTies } from "./ties.mjs";
  *   grades: string[], write_ins: number, full_text: string, shuffle: boolean, groups: string[], details: Detail[],
  *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot",
  *   yes_no?: Record<string, any>, nominee?: string, aside?: Contest, hasChosenTies?: boolean,
- *   hadNominee?: boolean}} Contest `hadNominee`: its text mentioned the nominee before it was edited.
+ *   savedText?: string}} Contest `savedText`: the question about its nominee before it was edited.
  *   `aside` is what it was before it became a motion, or stopped being one. `hasChosenTies`: its rule for ties no longer
  *   follows the default.
  * @typedef {"motion" | "people" | "things"} Kind
@@ -89,6 +89,7 @@ export function typedContest(saved) {
     unopposed: false,
     ...empty,
     ...rest,
+    ...(rest.nominee && { savedText: rest.text }),
     rules,
     method: method || methodsFor(seatsOf({ rules }))[0],
     nominations: nominations ? terms : null,

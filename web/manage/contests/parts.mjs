@@ -22,7 +22,6 @@ import {
   withSeats,
 } from "./contest.mjs";
 import { inOrder, newPart, numbers } from "./form.mjs";
-import { rewording } from "./people.mjs";
 
 /** @import { ContestForm, Part } from "./form.mjs" */
 
@@ -33,7 +32,7 @@ const MOST_NAMES_SHOWN = 12;
 export function textField(form, label, hint = "") {
   const { text, nominee: name } = form.contest;
   const options = { hint: name ? t("questions.text.elects", { name }) : hint, maxlength: 2000 };
-  return form.field("text", label, text, (typed) => form.change(rewording(form.contest, typed)), options);
+  return form.field("text", label, text, (typed) => form.change({ text: typed }), options);
 }
 
 /** @param {ContestForm} form */

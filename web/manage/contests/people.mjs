@@ -34,9 +34,6 @@ export function isNamedIn(text, name) {
 export const mentionsNominee = ({ text, nominee = "" }) =>
   nominee.split(/\s+/).some((word) => word.length > 1 && isNamedIn(text, word));
 
-/** Returns the changes for a new wording, and remembers that the nominee was in it. @param {Contest} contest @param {string} text */
-export const rewording = (contest, text) => (mentionsNominee(contest) ? { text, hadNominee: true } : { text });
-
 /** One person's names, as far as they differ. @param {string[]} names */
 export const spellingsOf = (names) => [...new Map(names.map((name) => [sameKey(name), name])).values()].join(" = ");
 
