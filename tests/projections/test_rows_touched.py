@@ -14,6 +14,7 @@ members with each other 300.
 """
 
 
+@pytest.mark.extended
 def test_no_query_compares_every_member_with_many_others():
     # PostgreSQL is right to scan tables as small as these. Make it choose among the indexes, as it does for large ones.
     with explaining_node("enable_seqscan = off", "jit = off") as meter:

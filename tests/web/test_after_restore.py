@@ -15,6 +15,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 CAUSE = "restored from a backup"
 
 
+@pytest.mark.extended
 async def test_an_old_link_gives_the_cause_and_leads_to_the_repeat_once_that_is_open(pages, console):
     town = pages.town
     emails = [f"{number}@restored.example" for number in range(6)]

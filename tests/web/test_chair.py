@@ -147,6 +147,7 @@ async def take_a_motion_from_the_floor(page):
     await page.wait_for_selector(".now h2:has-text('Shall we buy a boat?')")
 
 
+@pytest.mark.extended
 async def test_a_chair_prepares_a_meeting_holds_it_and_prints_its_minutes(club, tmp_path):
     town = club.town
     voters = [await town.voter() for _ in range(4)]
@@ -229,6 +230,7 @@ async def an_older_copy_is_out_of_date(page, older):
     assert await page.locator("text=out of date").count() == 0
 
 
+@pytest.mark.extended
 async def test_with_codes_each_opening_is_compared_before_it_is_signed(club):
     chair = await club.town.organiser.call_meeting("Owners' meeting")
     vote = await chair.add_vote(motion())

@@ -61,6 +61,7 @@ async def vote(town, name, link):
     await town.all_applied()
 
 
+@pytest.mark.extended
 async def test_with_codes_alone_no_request_names_a_member_and_a_deputy_goes_on_with_the_file(club, console, tmp_path):
     name, sent = await drafted(club), []
     _, single_file = made(tmp_path, "manage", *(node.url for node in club.town.cluster.nodes))

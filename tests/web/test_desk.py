@@ -123,6 +123,7 @@ async def the_ending_leads_back_to_what_is_open(page: Page, committee: Committee
     await says(page, "Print the minutes")
 
 
+@pytest.mark.extended
 async def test_the_chair_is_led_through_a_tie_an_amendment_and_an_unopposed_officer(pages: Pages) -> None:
     committee = await Committee.of(pages.town)
     meeting = await committee.meeting([LONG_NAME], title="Larkfield Choir AGM", quorum=2)

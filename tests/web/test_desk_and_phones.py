@@ -185,6 +185,7 @@ async def arrivals_do_not_make_the_desk_read_results_again(chair, page, ids):
     raise AssertionError("the desk reads everything at every arrival")
 
 
+@pytest.mark.extended
 async def test_the_chair_runs_a_meeting_from_one_desk_on_a_laptop(club):
     town = club.town
     chair, meeting = await called(town, "ann@desk.example,Ann", proxies=1, quorum=2)

@@ -74,6 +74,7 @@ async def shows_a_clean_scrub(town, node):
     await until_all_say(town, [node], "metrics", f"ballot_ledger_scrub_clean_index {report['index']}.0")
 
 
+@pytest.mark.extended
 async def test_a_fork_is_reported_until_it_is_acknowledged_and_for_good_in_the_affected_result(town, tmp_path):
     voters = [await town.voter() for _ in range(2)]
     emails = [voter.account.email for voter in voters]

@@ -111,6 +111,7 @@ def cancelled(town):
 
 
 @pytest.mark.usefixtures("cancelled")
+@pytest.mark.extended
 async def test_the_check_page_claims_no_count_for_an_election_without_a_vote(pages, concluded):
     async with pages.at(f"/check/#{concluded}") as page:
         for label in ("Check everything", "Check those too"):

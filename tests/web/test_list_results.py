@@ -25,6 +25,7 @@ async def look(page, name):
     assert await flaws(page) == []
 
 
+@pytest.mark.extended
 async def test_a_tie_is_decided_between_lists_and_a_winner_is_followed_from_her_own(town, console, pages):
     voters = [await town.voter() for _ in range(2)]
     election = await town.open_for([voter.account.email for voter in voters], [COUNCIL], audience="everyone")

@@ -42,6 +42,7 @@ def facts(voters: list[dict[str, Any]]) -> list[tuple[Any, ...]]:
     )
 
 
+@pytest.mark.extended
 async def test_the_stored_voters_are_those_shown_however_often_sending_is_repeated(console: Console) -> None:
     async with console.at() as sue:
         for seed in range(60):

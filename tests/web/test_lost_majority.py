@@ -112,6 +112,7 @@ async def checks_receipts(page: Page, url: str, folder: Path) -> None:
     await look(page, "recovery-check")
 
 
+@pytest.mark.extended
 async def test_a_browser_votes_again_once_the_operator_accepts_the_recovery(town: Town, tmp_path: Path) -> None:
     async with browser() as chromium:
         earlier = Polls(town, chromium)

@@ -137,6 +137,7 @@ class Hall:
         await look(self.phone, "arabic")
 
 
+@pytest.mark.extended
 async def test_a_hall_votes_on_phones_and_reads_the_verdict_on_the_wall(pages: Pages, tmp_path: Path) -> None:
     town = pages.town
     chair, meeting = await called(town, f"{ANN},Ann;{BO_AND_CY},Bo;{BO_AND_CY},Cy", quorum=2)

@@ -53,6 +53,7 @@ async def in_other_languages(town, election, wanted):
         assert missing(words, await minutes_text(town.organiser, election, language)) == []
 
 
+@pytest.mark.extended
 async def test_an_election_has_its_decisions_first_and_named_signatories_in_every_form(club, console, tmp_path):
     town, closes, folder = club.town, datetime.now(UTC) + timedelta(days=7), folder_for(tmp_path)
     voters, leaver = [await town.voter() for _ in BALLOTS], await town.voter()

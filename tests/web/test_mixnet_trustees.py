@@ -102,6 +102,7 @@ async def test_a_meeting_of_named_votes_gets_the_mixnet_for_its_secret_ones(club
     assert [vote["scheme"] for vote in (await chair.show())["votes"]] == ["open", "mixnet", "mixnet"]
 
 
+@pytest.mark.extended
 async def test_in_a_meeting_a_page_from_a_disk_has_one_key_and_one_tap_for_each_vote(club, tmp_path):
     town, email = club.town, "tess@evening.example"
     chair, [ann] = await called(town, 1)
@@ -216,6 +217,7 @@ async def refuse_to_count_other_ballots(page):
     await says(page, "Do not count. These are not the ballots that you counted before")
 
 
+@pytest.mark.extended
 async def test_trustees_who_come_apart_use_commands_and_pages_and_count_only_one_input(
     club, tmp_path: Path, monkeypatch
 ):

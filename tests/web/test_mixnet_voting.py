@@ -28,6 +28,7 @@ async def sole_trustee(town: Town, scope: bytes) -> MixTrustee:
     return trustee
 
 
+@pytest.mark.extended
 async def test_a_phone_that_dies_at_cast_loses_nothing_and_its_receipt_is_checked(pages: Pages) -> None:
     town, polls = pages.town, Polls(pages.town, pages.chromium)
     ann, bob = "ann@mixnet.example", "bob@mixnet.example"

@@ -128,6 +128,7 @@ async def raise_hand_and_close(town, vote, member):
     await town.organiser.wait_for(vote, ["tallied"], PATIENCE_S)
 
 
+@pytest.mark.extended
 async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_path):
     town = pages.town
     chair = await town.organiser.call_meeting("Owners' meeting")

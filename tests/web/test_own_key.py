@@ -42,6 +42,7 @@ async def give_key(page: Page, file: Path) -> None:
     await page.get_by_label("Passphrase", exact=True).fill(PASSPHRASE)
 
 
+@pytest.mark.extended
 async def test_she_opens_corrects_and_counts_on_two_devices(club: Club, tmp_path: Path) -> None:
     town, voter = club.town, await club.town.voter()
     first, old_key, new_key = await club.draft(voter.account.email), tmp_path / "old.json", tmp_path / "new.json"

@@ -243,6 +243,7 @@ async def test_a_welcome_link_signs_in_once_and_the_login_follows_her_tabs_and_h
         assert await next_day.evaluate("localStorage.length") == 0
 
 
+@pytest.mark.extended
 async def test_one_tick_keeps_the_votes_secret_from_the_server_and_the_organiser_counts_them(club: Club) -> None:
     town, passphrase = club.town, "four words of my own"
     voter = await town.voter()

@@ -169,6 +169,7 @@ async def ballot_of(vote):
     return [asked | {"rules": asked["rules"] | {"needs": None}} for asked in questions]
 
 
+@pytest.mark.extended
 async def test_all_ways_of_repeating_a_round_give_the_same_ballot(committee):
     compared = 0
     for seed in SEEDS:

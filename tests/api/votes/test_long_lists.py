@@ -16,7 +16,7 @@ from tests.support.party_lists import list_question, long_lists
 from tests.support.town import refusal
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 QUESTIONS = [long_lists("open_list", 100, "Senate", seats=2), long_lists("closed_list", 1, "Council")]
 
