@@ -77,7 +77,8 @@ def refuse_names(draft: ElectionDraft, what: str) -> None:
 
 def content_without_names(members: Iterable[RollMember], *more: object) -> bytes:
     """Returns the members' content for `Services.record`. The leader compares who they are by their ids."""
-    return content_of([(str(one.weight), one.group, one.id, one.key, one.distinct) for one in members], *more)
+    rows = [(str(member.weight), member.group, member.id, member.key, member.distinct) for member in members]
+    return content_of(rows, *more)
 
 
 async def record_voters(

@@ -40,7 +40,7 @@ class KeyedRequest:
 
     @cached_property
     def key(self) -> bytes:
-        return self._vault.request_tag(frame("request-key", derive_id(self._req, self.user or b"")))
+        return self._key_tag(derive_id(self._req, self.user or b""))
 
     @cached_property
     def content(self) -> bytes:
@@ -50,14 +50,19 @@ class KeyedRequest:
 
     def wrap(self, command: c.Command, encoded: bytes, content: bytes | None) -> WithIdempotencyKey | None:
         """Returns the command with what the leader compares, if anything. `content` is as in `Services.record`."""
-        salt = secrets.token_bytes(SALT_BYTES)
         if content is not None:
-            key = self._vault.request_tag(frame("request-key", c.natural_key(command) or b""))
-            omits_voters = isinstance(command, c.AddVoters | c.EditRoll)
-            return WithIdempotencyKey(key, self._content_tag(key, content), salt, omits_voters, encoded)
-        if self.has_fingerprint and not self.is_bound:
-            return WithIdempotencyKey(self.key, self.content, salt, False, encoded)
-        return None
+            key = self._key_tag(c.natural_key(command) or b"")
+            content_tag = self._content_tag(key, content)
+        elif self.has_fingerprint and not self.is_bound:
+            key = self.key
+            content_tag = self.content
+        else:
+            return None
+        omits_voters = content is not None and isinstance(command, c.AddVoters | c.EditRoll)
+        return WithIdempotencyKey(key, content_tag, secrets.token_bytes(SALT_BYTES), omits_voters, encoded)
+
+    def _key_tag(self, command_id: bytes) -> bytes:
+        return self._vault.request_tag(frame("request-key", command_id))
 
     def _content_tag(self, key: bytes, content: bytes) -> bytes:
         return self._vault.request_tag(frame("request-content", key, content))

@@ -68,9 +68,9 @@ export function nameAndAddress(text, hasName = false) {
   const line = text.replace(UNSEEN, "").replace(TELEPHONE, "").trim();
   const withRemark = WITH_REMARK.exec(line);
   if (withRemark) return { name: withRemark[1], address: withRemark[2] };
-  const found = WITH_NAME.exec(line);
-  if (!found) return null;
-  const [, start, between, address, end] = found;
+  const match = WITH_NAME.exec(line);
+  if (!match) return null;
+  const [, start, between, address, end] = match;
   const [before, after] = [start.replace(AROUND_NAME, "").replace(/^mailto$/i, ""), end.replace(AROUND_NAME, "")];
   if ((before && after) || (start && between === " " && !hasName && !endsAName(start, address))) return null;
   return { name: before || after, address };

@@ -28,8 +28,8 @@ export function listForm(asked) {
   if (asked.question.options.length + lists.length <= MAX_OPTIONS) return choices(asked, lists);
   const words = searchWords(asked);
   if (words.length) for (const list of lists) list.matches = matchesOn(asked, list, words);
-  const found = words.length ? lists.flatMap(({ matches }) => matches).length : undefined;
-  return html`${searchField(asked, found)} ${choices(asked, lists)}`;
+  const matchCount = words.length ? lists.flatMap(({ matches }) => matches).length : undefined;
+  return html`${searchField(asked, matchCount)} ${choices(asked, lists)}`;
 }
 
 /** @param {Asked} asked @param {ShownList[]} lists */

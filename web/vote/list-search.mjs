@@ -38,8 +38,8 @@ export function matchesOn({ question }, { name, people }, words) {
   });
 }
 
-/** @param {Asked} asked @param {number | undefined} found How many people match, once something is typed. */
-export function searchField(asked, found) {
+/** @param {Asked} asked @param {number | undefined} matchCount How many people match, once something is typed. */
+export function searchField(asked, matchCount) {
   const id = fieldId(asked);
   /** Keeps Enter from sending the ballot on. @param {KeyboardEvent} event */
   const onKey = (event) => {
@@ -49,6 +49,6 @@ export function searchField(asked, found) {
     <label for=${id}>${t("vote.search")}</label>
     <input class="input" id=${id} type="search" autocomplete="off" spellcheck="false"
       @input=${() => asked.onChange(asked.marks)} @keydown=${onKey} />
-    <p class="hint" role="status">${found === undefined ? "" : t("vote.search.found", { number: found })}</p>
+    <p class="hint" role="status">${matchCount === undefined ? "" : t("vote.search.found", { number: matchCount })}</p>
   </div>`;
 }

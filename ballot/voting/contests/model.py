@@ -39,7 +39,7 @@ class Detail(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     at_most: Annotated[Seats, doc("How many with the same answer may sit on the body; 0 for no limit.")] = 0
     sitting: Annotated[list[str], Meta(max_length=MAX_OPTIONS), doc("The answers of those who stay on the body.")] = []
     at_least: Annotated[
-        Seats, doc("So many seats are reserved for those who say yes. The answer is then `yes` or empty.")
+        Seats, doc("The number of seats reserved for those who say yes. The answer is then `yes` or empty.")
     ] = 0
     unfilled: Annotated[
         Literal["release"] | UnsetType, doc("With `release`, others get a reserved seat that nobody can fill.")
