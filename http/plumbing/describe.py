@@ -43,7 +43,8 @@ KEY = "^[!-~]([ -~]{0,126}[!-~])?$"
 
 RENEWED_FIELDS = frozenset(
     (
-        *("order", "hand_orders", "signature", "eid", "basis", "check", "since", "merge", "unfinished"),
+        *("order", "hand_orders", "ruling_orders", "signature"),
+        *("eid", "basis", "check", "since", "merge", "unfinished"),
         *("version", "roll_version", "decision_version"),
     )
 )

@@ -29,6 +29,7 @@ from ..actions.motions import annul_and_repeat, change_exclusion, repeat_cancell
 from ..actions.originals import YesNoIfAlone
 from ..actions.unopposed import declare
 from ..plumbing.describe import ELECTION, MEETING, route
+from ..plumbing.idempotency import claim_key
 from ..plumbing.order_parameter import OrderParameter, OrderText, order_in
 from ..plumbing.parse import B64, Input, doc
 from ..services import Routes, derive_id
@@ -240,6 +241,7 @@ class Agendas(Routes):
         but annul them yourself first if they are open or have voting codes. A further round's repeat has the candidates
         and seats that the decision calls for. If it calls for no round, the answer is the annulled vote.
         """
+        claim_key(user)
         repeat = await annul_and_repeat(
             self._services,
             user,
@@ -266,6 +268,7 @@ class Agendas(Routes):
 
         It excludes the same people, and leaves out the candidates who withdrew. A vote has one repeat at a time.
         """
+        claim_key(user)
         repeat = await repeat_cancelled(self._services, user, election, yes_no_if_alone=body.yes_no_if_alone)
         return await self._ask(vote_view, self._services, repeat, user)
 
