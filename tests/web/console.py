@@ -59,6 +59,7 @@ class Hands:
 
     async def press(self, selector: str, key: str = "Enter") -> None:
         await self.reach(selector)
+        await expect(self.page.locator("[data-busy] [aria-disabled]:focus")).to_have_count(0)
         await self.page.keyboard.press(key)
 
     async def show(self, route: str) -> None:
@@ -109,7 +110,7 @@ class Console:
         return self._tab
 
     async def _reset(self, page: Page) -> None:
-        await expect(page.locator("button.busy")).to_have_count(0)
+        await expect(page.locator("[data-busy], .busy")).to_have_count(0)
         await page.evaluate(SHOW, IDLE_ROUTE)
         await page.wait_for_selector(IDLE_HEADING)
         await page.evaluate(FORGET)

@@ -164,7 +164,7 @@ async def test_more_keys_than_there_are_trustees_are_named_and_can_be_lowered(cl
         await sue.page.wait_for_selector("text=2 keys are needed, and fewer trustees are invited")
         await sue.page.select_option("#k", "1")
         await sue.page.wait_for_selector("text=One lost key would end this election")
-        await expect(sue.page.locator("button.busy")).to_have_count(0)
+        await expect(sue.page.locator("[data-busy], .busy")).to_have_count(0)
         await sue.show("meeting")
         await sue.page.clock.run_for(10_000)  # If the screen went on polling, it would throw and fail the test.
     assert (await club.town.organiser.election(unb64(name)))["keys_needed"] == 1

@@ -36,7 +36,7 @@ def motion(text: str) -> dict:
 async def is_all_in_sight(page: Page, name: str, parts: str = IN_SIGHT) -> None:
     """With SHOTS, it saves a picture in each language, and one on a phone."""
     folder = os.environ.get("SHOTS")
-    await expect(page.locator(".now > footer .button.main:not(dialog *, .busy)")).to_have_count(1)
+    await expect(page.locator(".now > footer .button.main:not(dialog *, [aria-disabled])")).to_have_count(1)
     for language, code in (("Deutsch", "de"), ("Français", "fr"), ("English", "en")):
         await choose_language(page, language)
         await expect(page.locator("html")).to_have_attribute("lang", code)
@@ -204,9 +204,9 @@ async def test_a_vacant_seat_is_stated_and_its_only_nominee_faces_yes_and_no(tow
         await page.get_by_label("New candidates, one on each line").fill("Cy")
         await page.click(".now > footer .main")
         await expect(page.locator(".now-facts")).to_contain_text("Nobody is elected.")
-        await expect(page.locator("button.busy")).to_have_count(0)
+        await expect(page.locator("[data-busy], .busy")).to_have_count(0)
         await page.get_by_role("button", name="Open the vote for").dispatch_event("click", {"detail": 2})
-        assert await page.locator("button.busy").count() == 0, "the second click of a double click opens nothing"
+        assert await page.locator("[data-busy], .busy").count() == 0, "the second click of a double click opens nothing"
         further_round = await open_next(page, committee, meeting)
     assert (await further_round.get())["questions"][0]["options"] == ["Cy", "None of these"]
 
@@ -272,9 +272,9 @@ async def test_dropping_an_item_undoes_its_declaration(town, console) -> None:
         await sue.page.route("**/declare", answer_late)
         await press(sue.page, "Declare elected")
         await expect(sue.page.locator(".now > header .tag")).to_have_text("Declared")
-        await press(sue.page, "Drop this item")
-        await expect(sue.page.get_by_role("dialog").get_by_role("button", name="Drop this item")).to_be_disabled()
+        await expect(sue.page.get_by_role("button", name="Drop this item")).to_be_disabled()
         may_answer.set()
+        await press(sue.page, "Drop this item")
         await confirm(sue.page, "Drop this item")
         await expect(sue.page.locator(".room")).not_to_contain_text("Dee Zane")
     assert (await librarian.get())["status"] == "cancelled"

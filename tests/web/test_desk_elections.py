@@ -164,7 +164,7 @@ async def test_the_withdrawal_form_lets_a_candidate_concede_and_return(town, con
             await page.wait_for_selector("#confirmation[open]")
             await look(page, step)
             await page.locator("dialog[open]").get_by_role("button", name="withdrawal").click()
-            await expect(page.locator("button.busy, #confirmation")).to_have_count(0)
+            await expect(page.locator("[data-busy], #confirmation")).to_have_count(0)
             assert await room.seats(first) == seats
 
 

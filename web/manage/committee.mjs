@@ -82,7 +82,7 @@ export class Screen extends Component {
     const content = html`<div class="card"><h2>${t("committee.add.title")}</h2>
       ${form.field("email", { label: t("committee.email"), type: "email", inputmode: "email" })}
       ${radios(form, "seat", "committee.seat", SEATS)}
-      ${button(t("committee.add"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
+      ${button(t("committee.add"), { kind: "main", type: "submit" })}</div>`;
     return form.view(content, async ({ email: typed, seat }) => {
       const email = typed.trim();
       const request = () => api.post(`${desk.path}/committee`, { email, seat });
@@ -101,7 +101,7 @@ export class Screen extends Component {
     return html`${now}
       <form novalidate @submit=${submitting(() => this.#keep())}>
         ${field({ name: "until", label, hint, type: "date", value: this.#day, error, onInput })} ${this.#done.records}
-        <div class="actions">${button(t("retention.save"), { type: "submit", busy: desk.busy })}</div>
+        <div class="actions">${button(t("retention.save"), { type: "submit" })}</div>
       </form>`;
   }
 

@@ -163,6 +163,7 @@ const page = await openConsolePage({
   wide: true,
   view,
   announcements: () => shown?.announcements?.() ?? [],
+  isBusy: () => shown !== null && desk.busy,
   places,
   accountItems,
   onSignOut,
@@ -196,7 +197,7 @@ function places() {
       { label: t("manage.elections"), href: "#" },
       { label: t("archive"), href: ARCHIVE },
       mayDraft() && { label: t("chair.new"), href: `#${NEW_MEETING}` },
-      mayDraft() && { label: t("file.open"), onClick: openElectionFile },
+      mayDraft() && { label: t("file.open"), onClick: shown && desk.busy ? undefined : openElectionFile },
     ],
     [
       isAdmin && { label: t("branding.title"), href: "/branding/" },

@@ -86,7 +86,7 @@ export class Screen extends Component {
     const content = html`
       ${isMade ? notice({ kind: "good", title: t("own.only"), text: t("own.made") }) : this.ownKey.view()} ${desk.problems()}
       <div class="actions">
-        ${isMade ? this.#onward("main") : button(t("own.make"), { kind: "main", type: "submit", busy: desk.busy })}
+        ${isMade ? this.#onward("main") : button(t("own.make"), { kind: "main", type: "submit" })}
         ${this.#isEditable ? others : nothing}
       </div>`;
     const make = () => this.ownKey.isReady() && this.#change(() => this.#makeOwnKey());
@@ -203,7 +203,7 @@ export class Screen extends Component {
   #onward(kind) {
     const { desk } = this;
     const onClick = async () => (await desk.try(() => this.#settleScheme())) && desk.go("summary");
-    return button(t(this.#list.invited.length ? "onward" : "trustees.skip"), { kind, busy: desk.busy, onClick });
+    return button(t(this.#list.invited.length ? "onward" : "trustees.skip"), { kind, onClick });
   }
 
   #invitation() {
@@ -213,7 +213,7 @@ export class Screen extends Component {
         ${form.field("name", { label: t("trustees.name"), hint: t("trustees.name.hint"), maxlength: 200 })}
         ${form.field("email", { label: t("trustees.email"), type: "email", inputmode: "email" })}
       </div>
-      ${button(t("trustees.invite"), { kind: "main", type: "submit", busy: this.desk.busy })}</div>`;
+      ${button(t("trustees.invite"), { kind: "main", type: "submit" })}</div>`;
     return form.view(fields, ({ name, email }) => {
       if (!name.trim()) return form.refuse("name", t("trustees.name.missing"));
       this.#isAlone = false; // She may be the first of several.

@@ -22,6 +22,7 @@ const page = await openConsolePage({
   areas: ["manage", "chair", "paper", "codes"],
   guide: "/help/guide/meetings#tellers",
   view,
+  isBusy: () => Boolean(station?.desk.busy),
   announcements: () => station?.announcements() ?? [],
 });
 signIn = new SignIn(page, enter, "");

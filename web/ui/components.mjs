@@ -9,6 +9,7 @@ export const asWritten = (text) => html`<bdi translate="no">${text}</bdi>`;
 
 /**
  * A button. One `main` button a screen; while `busy` it takes no second press.
+ * The console need not say when it is busy: see `disableWhileBusy` in controls.mjs.
  * @param {unknown} label
  * @param {{kind?: "main" | "plain" | "quiet" | "danger", type?: "button" | "submit", busy?: boolean,
  *   onClick?: (event: Event) => void, describedBy?: string, id?: string}} [options]
@@ -143,9 +144,9 @@ export function table({ caption, columns, rows }) {
 /**
  * A question that must be answered first. Put it into your view and open it with `ask(id)`.
  * @param {{id: string, title: string, text: unknown, yes: string, no: string, kind?: "main" | "danger",
- *   busy?: boolean, onYes: () => void}} options While it is `busy`, "yes" does nothing and the dialog stays open.
+ *   onYes: () => void}} options
  */
-export function dialog({ id, title, text, yes, no, kind = "main", busy = false, onYes }) {
+export function dialog({ id, title, text, yes, no, kind = "main", onYes }) {
   const close = () => /** @type {HTMLDialogElement} */ (document.getElementById(id)).close();
   const agree = () => {
     close();
@@ -155,7 +156,7 @@ export function dialog({ id, title, text, yes, no, kind = "main", busy = false, 
     <dialog id=${id} aria-labelledby="${id}-title">
       <h2 id="${id}-title">${title}</h2>
       <div>${text}</div>
-      <div class="actions">${button(yes, { kind, busy, onClick: agree })}${button(no, { onClick: close })}</div>
+      <div class="actions">${button(yes, { kind, onClick: agree })}${button(no, { onClick: close })}</div>
     </dialog>
   `;
 }

@@ -3,7 +3,7 @@
 
 import { api } from "./api.mjs";
 import { asWritten } from "./components.mjs";
-import { closeDialog, formDialog, icon, menuButton, openDialog } from "./controls.mjs";
+import { closeDialog, disableWhileBusy, formDialog, icon, menuButton, openDialog } from "./controls.mjs";
 import { currentLanguage, LANGUAGES, t } from "./i18n.mjs";
 import { html, nothing, openPage } from "./page.mjs";
 
@@ -19,10 +19,14 @@ import { html, nothing, openPage } from "./page.mjs";
 const SPOKEN = ["en", "de", "fr"];
 const LANGUAGE_DIALOG = "languages";
 
-/** Shows the page, as `openPage` does. Its HTML must link console.css. @param {Options & MenuOptions} options */
+/**
+ * Shows the page, as `openPage` does. Its HTML must link console.css.
+ * @param {Options & MenuOptions & {isBusy?: () => boolean}} options While it `isBusy`, its controls are disabled.
+ */
 export function openConsolePage(options) {
   const areas = ["controls", ...options.areas];
-  return openPage({ ...options, areas, languages: SPOKEN, menu: (page) => headerMenu(page, options) });
+  const onUpdate = options.isBusy && disableWhileBusy(options.isBusy);
+  return openPage({ ...options, areas, onUpdate, languages: SPOKEN, menu: (page) => headerMenu(page, options) });
 }
 
 /** @param {Page} page @param {MenuOptions} options */

@@ -210,3 +210,37 @@ export const actionBar = ({ title, text, actions }) => html`
     <div class="actions">${actions}</div>
   </div>
 `;
+
+/** Text fields and links stay usable, and so does a question that the running work waits for. */
+const PRESSABLE = "main :is(button, [type=checkbox], [type=radio], [type=file]):not(#prompt *, .dialog-close)";
+
+/**
+ * Disables the page's controls while it is busy. They keep the focus, which the `disabled` attribute would take.
+ * @param {() => boolean} isBusy
+ * @returns {() => void} The function to call each time the page has been drawn.
+ */
+export function disableWhileBusy(isBusy) {
+  /** @type {Element[]} */
+  let disabledControls = [];
+  let wasBusySinceClick = false;
+  const guard = (/** @type {MouseEvent} */ event) => {
+    if (!(event.target instanceof Element && event.target.closest(PRESSABLE))) return;
+    // A quick answer can arrive between the two halves of a double click.
+    if (isBusy() || (event.detail > 1 && wasBusySinceClick)) {
+      event.preventDefault();
+      event.stopPropagation();
+    } else {
+      wasBusySinceClick = false;
+    }
+  };
+  addEventListener("click", guard, { capture: true });
+  return () => {
+    for (const control of disabledControls) {
+      if (!control.matches(".busy")) control.removeAttribute("aria-disabled");
+    }
+    disabledControls = isBusy() ? [...document.querySelectorAll(`${PRESSABLE}:not([aria-disabled])`)] : [];
+    for (const control of disabledControls) control.setAttribute("aria-disabled", "true");
+    document.querySelector("main")?.toggleAttribute("data-busy", isBusy());
+    wasBusySinceClick ||= isBusy();
+  };
+}

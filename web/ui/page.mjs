@@ -30,6 +30,7 @@ const IS_TOO_OLD = !(Object.hasOwn && [].at && [].findLast && (!isSecureContext 
  * @property {boolean} [readsOnly] It signs nobody in and verifies nothing, and so works without https.
  * @property {(page: Page) => unknown} [menu] It takes the place of the language, "Sign out" and "Help".
  * @property {() => unknown[]} [announcements] Screen readers read each of these out whenever it changes.
+ * @property {() => void} [onUpdate] Called each time the page has been drawn.
  * @property {false | (() => void)} [onSignOut] What else is to be forgotten then; `false` for a page without that button.
  */
 
@@ -132,6 +133,7 @@ export class Page {
     if (!this.#isShown) document.body.replaceChildren();
     this.#isShown = true;
     render(this.#shell(), document.body);
+    this.options.onUpdate?.();
     const heading = document.querySelector("h1")?.textContent;
     document.title = [this.title || heading, branding.name || t("site")].filter(Boolean).join(" · ");
   }

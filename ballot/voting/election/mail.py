@@ -169,7 +169,7 @@ def mail_again(view: View, cmd: MailAgain, now_us: int) -> Decided:
         raise Denied("NotOnRoll", "there is no such voter on the roll")
     newest = _newest_order(view, cmd.election, cmd.kind).round
     if not newest:
-        raise Denied("UnknownMail", f"no {cmd.kind} was sent to all voters yet: do that first")
+        raise Denied("UnknownMail", f"no {cmd.kind} was sent to all voters yet: do that first", cause="not_mailed_yet")
     mail = view.get(t.Mail, cmd.election, cmd.kind, cmd.voter)
     if mail and mail.state in ("claimed", *TO_RETRY):
         raise Denied("MailInProgress", "the last mail to this voter is still being sent")

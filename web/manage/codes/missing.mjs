@@ -82,8 +82,8 @@ export class MissingCodes extends Component {
     const offersPaper = hasChoice && !paper && status === "draft";
     return html`<p>${t(hasChoice && paper ? "codes.missing.paper" : `${words}.text`)}</p>
       <div class="actions">
-        ${button(t("codes.missing.go", { count }), { busy: desk.busy, onClick: give })}
-        ${offersPaper ? button(t("codes.missing.allow"), { id: "allow-paper", busy: desk.busy, onClick: allowPaper }) : nothing}
+        ${button(t("codes.missing.go", { count }), { onClick: give })}
+        ${offersPaper ? button(t("codes.missing.allow"), { id: "allow-paper", onClick: allowPaper }) : nothing}
       </div>`;
   }
 }

@@ -40,5 +40,5 @@ export const awaitsNames = (desk) => lacksNames(desk) && !desk.meeting?.code_fil
 /** In the place of what needs the file. @param {() => Promise<unknown>} onOpened */
 export function openFirst(desk, onOpened, text = t("codes.names")) {
   const open = () => desk.try(() => desk.codes.need().then(onOpened));
-  return html`<p>${text}</p><div class="actions">${button(t("codes.open"), { busy: desk.busy, onClick: open })}</div>`;
+  return html`<p>${text}</p><div class="actions">${button(t("codes.open"), { onClick: open })}</div>`;
 }

@@ -24,7 +24,7 @@ export function outdatedNote(desk, onOpened) {
   if (!count) return nothing;
   const open = async () => (await desk.try(() => desk.codes.openAnother())) && onOpened();
   return html`${notice({ kind: "warn", title: t("codes.outdated"), text: t("codes.outdated.text", { count }) })}
-    <p class="no-print">${button(t("codes.outdated.open"), { busy: desk.busy, onClick: open })}</p>`;
+    <p class="no-print">${button(t("codes.outdated.open"), { onClick: open })}</p>`;
 }
 
 /** What the organiser has to do about letters. */

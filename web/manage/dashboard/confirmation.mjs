@@ -53,7 +53,7 @@ export async function confirmStep(desk, step) {
       ${option ? checkbox("option", option.label, hasOption, chooseOption, option.about) : nothing}
       ${preview && isMailOptional ? checkbox("mail", t("correct.mail"), sendsMail, choose) : nothing}
       ${sendsMail ? preview?.view() : nothing}`;
-    return dialog({ id: ID, title, text: content, yes, no, busy: desk.busy, onYes: agree });
+    return dialog({ id: ID, title, text: content, yes, no, onYes: agree });
   };
   close(); // An earlier question leaves its ticks and its scroll position behind.
   form?.close();

@@ -69,7 +69,7 @@ export class Corrections extends Component {
     /** @param {string} text @param {boolean} [mail] */
     const show = (text, mail) => this.#send("notice", "notice", { text, mail });
     const fields = html`${form.field("notice", { label: t("correct.notice.label"), hint: t("correct.notice.hint"), lines: true, maxlength: MAX_NOTICE, value })}
-      <div class="actions">${button(t("correct.notice"), { kind: "main", type: "submit", busy: desk.busy })}
+      <div class="actions">${button(t("correct.notice"), { kind: "main", type: "submit" })}
         ${desk.election.notice ? linkButton(t("correct.notice.off"), () => show("")) : nothing}</div>`;
     const text = value.trim();
     return form.view(fields, () => {
@@ -97,7 +97,7 @@ export class Corrections extends Component {
     const name = `statement-${chosen?.id}`;
     const value = form.values[name] ?? saved?.text ?? "";
     const rest = html`${form.field(name, { label: t("statement.text"), hint: t("statement.hint"), lines: true, maxlength: MAX_STATEMENT, value })}
-      ${button(t("statement.go"), { kind: "main", type: "submit", busy: desk.busy })}`;
+      ${button(t("statement.go"), { kind: "main", type: "submit" })}`;
     return form.view(html`${whose} ${chosen ? keyed(name, rest) : nothing}`, () => {
       if (!chosen || !(value.trim() || saved?.text)) return form.refuse(name, t("correct.empty"));
       return this.#send("statement", name, { question: chosen.question, name: chosen.name, text: value.trim() });
@@ -109,7 +109,7 @@ export class Corrections extends Component {
     const mails = desk.mails && !desk.election.meeting;
     const why = { label: t("live.cancel.reason"), hint: t("live.cancel.reason.hint"), maxlength: MAX_NOTICE };
     const fields = html`${mails ? form.field("cancel-reason", why) : nothing}
-      ${button(t("live.cancel"), { kind: "main", type: "submit", busy: desk.busy })}`;
+      ${button(t("live.cancel"), { kind: "main", type: "submit" })}`;
     return form.view(fields, ({ "cancel-reason": reason = "" }) =>
       confirmStep(desk, {
         title: t("live.cancel.title"),

@@ -62,7 +62,7 @@ export class Deadline {
   #moving() {
     const hint = t("correct.deadline.hint", { zone: zone() });
     const fields = html`${this.form.field("deadline", { label: t("correct.deadline.label"), hint, type: "datetime-local" })}
-      <p>${button(t("correct.deadline"), { kind: "main", type: "submit", busy: this.desk.busy })}</p>`;
+      <p>${button(t("correct.deadline"), { kind: "main", type: "submit" })}</p>`;
     return this.form.view(fields, ({ deadline }) => this.#move(deadline));
   }
 
@@ -90,7 +90,7 @@ export class Deadline {
 
   /** @param {"main" | "plain"} kind */
   closeButton(kind) {
-    return button(t("live.close"), { kind, busy: this.desk.busy, onClick: () => this.#close() });
+    return button(t("live.close"), { kind, onClick: () => this.#close() });
   }
 
   #close() {

@@ -201,7 +201,7 @@ export class Screen extends Component {
       });
     const step = { yes: t(`live.${kind}`), text: t(`live.${kind}.text`), mail: { kind }, onYes };
     return html`<h2>${t(`dashboard.next.${kind}`)}</h2>
-      ${button(step.yes, { kind: "main", busy: desk.busy, onClick: () => confirmStep(desk, step) })}`;
+      ${button(step.yes, { kind: "main", onClick: () => confirmStep(desk, step) })}`;
   }
 
   #beforeTheStart() {

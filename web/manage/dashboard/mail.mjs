@@ -174,7 +174,7 @@ export class Report extends Component {
     const caption = rows.length < count ? t("mail.lost.some", { shown: rows.length, count }) : heading;
     return html`
       ${again} ${notice({ kind: "warn", title: t("live.lost", { count }), text: advice })}
-      <div class="actions" ?hidden=${this.desk.isObserver}>${button(t("mail.again"), { busy: this.desk.busy, onClick: () => this.#again() })}</div>
+      <div class="actions" ?hidden=${this.desk.isObserver}>${button(t("mail.again"), { onClick: () => this.#again() })}</div>
       <div class="stacked">${table({ caption, columns, rows })}</div>
     `;
   }

@@ -60,7 +60,7 @@ export class Reminders {
       return html`<li><div>${moment(time)}</div>${linkButton(t("remove"), onClick)}</li>`;
     };
     const fields = html`${this.form.field("remind", { label: t("remind.label"), type: "datetime-local" })}
-      ${button(t("remind.add"), { kind: "main", type: "submit", busy: this.desk.busy })}`;
+      ${button(t("remind.add"), { kind: "main", type: "submit" })}`;
     return html`${this.#planned.length ? html`<ul class="people">${this.#planned.map(line)}</ul>` : nothing}
       ${this.form.view(fields, ({ remind }) => this.#add(remind))}`;
   }

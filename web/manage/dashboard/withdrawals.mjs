@@ -96,7 +96,7 @@ export class Withdrawals {
     const submit = submitting(() => (chosen ? this.#ask(chosen) : desk.refuse("candidate", t("withdraw.nobody"))));
     return html`<form novalidate @submit=${submit}>
       ${this.#withdrawn()} ${who}
-      ${button(t(chosen?.isWithdrawn ? "withdraw.undo" : "withdraw.go"), { kind: "main", type: "submit", busy: desk.busy })}</form>`;
+      ${button(t(chosen?.isWithdrawn ? "withdraw.undo" : "withdraw.go"), { kind: "main", type: "submit" })}</form>`;
   }
 
   /** @param {Candidate} candidate */

@@ -73,7 +73,7 @@ export class Screen {
       ${moreFields({ id: "details", label: t("agenda.details"), content: officers, isOpen: form.isResumed })}
       ${moreFields({ id: "more-options", label: t("chair.more"), content: options })}</div>
       ${desk.problems()}
-      <div class="actions">${button(t("save"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
+      <div class="actions">${button(t("save"), { kind: "main", type: "submit" })}</div>`;
     return html`<div class=${desk.meeting ? "" : "list"}>
       ${desk.meeting ? nothing : backLink("#", t("manage.elections"))}
       <h1>${t(desk.meeting ? "stage.meeting" : "chair.new")}</h1>

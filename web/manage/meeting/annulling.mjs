@@ -111,7 +111,7 @@ export class Annulling {
       ${form.field("reason", { label: t("agenda.annul.reason"), hint: t("agenda.annul.reason.hint"), maxlength: 1000 })}
       ${gone.length ? reinstating : nothing}
       ${gone.length && vote.first_round ? html`<p class="soft">${t("desk.annul.no_repeat")}</p>` : nothing}
-      <p>${button(t("agenda.annul.yes"), { kind: "main", type: "submit", busy: desk.busy })}</p>`;
+      <p>${button(t("agenda.annul.yes"), { kind: "main", type: "submit" })}</p>`;
     const annul = form.view(content, async ({ reason, reinstate }) => {
       if (!reason.trim()) return form.refuse("reason", t("agenda.reason.missing"));
       await this.controls.run(async () => {

@@ -35,7 +35,7 @@ export class Closing {
       if (document.getElementById("closing")) ask("closing");
     };
     if (byHand) return linkButton(t("hands.all"), onClick);
-    return button(t("chair.close"), { kind: "main", busy: this.desk.busy, onClick });
+    return button(t("chair.close"), { kind: "main", onClick });
   }
 
   /** @param {string} id @param {boolean} byHand */

@@ -25,8 +25,8 @@ export class Controls {
 
   /** @param {string} label @param {Task} work @param {Kind} [kind] */
   button(label, work, kind) {
-    const { isObserver, busy } = this.desk;
-    return isObserver ? nothing : button(label, { kind, busy, onClick: () => this.run(work) });
+    const { isObserver } = this.desk;
+    return isObserver ? nothing : button(label, { kind, onClick: () => this.run(work) });
   }
 
   /**
@@ -34,16 +34,13 @@ export class Controls {
    * @param {string} key @param {unknown} text @param {Task} work @param {Kind} [kind]
    */
   confirmed(key, text, work, kind) {
-    const { isObserver, busy } = this.desk;
-    return isObserver
-      ? nothing
-      : [button(t(key), { kind, busy, onClick: () => ask(key) }), this.question(key, text, work)];
+    const { isObserver } = this.desk;
+    return isObserver ? nothing : [button(t(key), { kind, onClick: () => ask(key) }), this.question(key, text, work)];
   }
 
   /** Draws the question that `ask(key)` shows. @param {string} key @param {unknown} text @param {Task} work */
   question(key, text, work, yes = t(key)) {
-    const { busy } = this.desk;
-    return dialog({ id: key, title: t(key), text, yes, no: t("chair.back"), busy, onYes: () => this.run(work) });
+    return dialog({ id: key, title: t(key), text, yes, no: t("chair.back"), onYes: () => this.run(work) });
   }
 }
 

@@ -82,8 +82,8 @@ export class Screen extends Component {
       <h2>${t("reuse.behind")}</h2>${list(this.#behind())}
       ${desk.problems()}
       <div class="actions">
-        ${button(t(unfinished ? "reuse.finish" : "copy.go"), { kind: "main", type: "submit", busy: desk.busy })}
-        ${unfinished ? button(t("reuse.abandon"), { busy: desk.busy, onClick: () => this.#abandon() }) : nothing}
+        ${button(t(unfinished ? "reuse.finish" : "copy.go"), { kind: "main", type: "submit" })}
+        ${unfinished ? button(t("reuse.abandon"), { onClick: () => this.#abandon() }) : nothing}
       </div>`;
     return html`<h1>${t("reuse")}</h1>
       <p class="lead">${t("reuse.text")}</p>

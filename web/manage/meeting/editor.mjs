@@ -99,7 +99,7 @@ export class Editor extends ContestList {
   /** @override */
   actions() {
     const label = t(this.vote.id ? "chair.amend.save" : "chair.add.save");
-    return html`${button(label, { kind: "main", type: "submit", busy: this.desk.busy })}
+    return html`${button(label, { kind: "main", type: "submit" })}
       ${button(t("cancel"), { onClick: () => this.#leave() })}`;
   }
 

@@ -149,7 +149,7 @@ export class Exclusions extends Component {
       ${this.#holdersWarning(vote, ticked)}
       ${form.field("reason", { label: t("agenda.exclude.why"), hint: t("agenda.exclude.why.hint"), maxlength: 1000 })}
       ${desk.meeting?.quorum ? html`<p>${t("agenda.exclude.quorum")}</p>` : nothing}
-      ${button(t("agenda.exclude.save"), { kind: "main", type: "submit", busy: desk.busy })}`;
+      ${button(t("agenda.exclude.save"), { kind: "main", type: "submit" })}`;
     const exclude = form.view(content, ({ reason }) => {
       if (!chosen.length) return form.refuse("members", t("agenda.exclude.tick"));
       if (!reason.trim()) return form.refuse("reason", t("agenda.reason.missing"));

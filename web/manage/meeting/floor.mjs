@@ -66,7 +66,7 @@ export class Floor extends Component {
       ${options.length > 1 ? form.field("amends", { label: t("chair.floor.amends"), value: amends ?? "", options }) : nothing}
       ${majorityFields(contest, motion.rules, (rules) => contest.set(rules))}
       ${moreFields({ id: "floor-answers", label: t("chair.floor.answers", { words }), content: answerFields(contest) })}
-      ${button(t("chair.floor.add"), { kind: "main", type: "submit", busy: desk.busy })}`;
+      ${button(t("chair.floor.add"), { kind: "main", type: "submit" })}`;
     const fields = form.view(content, () => this.#add(motion, amends));
     return [
       button(t("chair.floor"), { id: "open-floor", onClick: () => this.#open() }),

@@ -338,7 +338,7 @@ export class Hands {
       const batches = form.batches();
       if (batches) this.controls.run(() => this.#enter(form, batches));
     };
-    return button(t(`${kindOf(form)}.enter`), { kind: "main", busy: this.desk.busy, onClick });
+    return button(t(`${kindOf(form)}.enter`), { kind: "main", onClick });
   }
 
   /**

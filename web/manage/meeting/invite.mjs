@@ -27,7 +27,7 @@ export class Screen extends Component {
       ${report === nothing ? nothing : html`<section class="card column">${report}</section>`}
       ${desk.problems()}
       <div class="actions">
-        ${button(yes, { kind: isSent ? "plain" : "main", busy: desk.busy, onClick })}
+        ${button(yes, { kind: isSent ? "plain" : "main", onClick })}
         ${button(t("onward"), { kind: isSent ? "main" : "plain", onClick: () => desk.go("summary") })}
       </div>
     `;

@@ -42,7 +42,7 @@ export class ItemForm {
     const content = html`${form.field("title", { label: t("agenda.item.title"), hint: t("agenda.item.title.hint"), maxlength: 200 })}
       ${form.field("text", { label: t("agenda.item.text"), lines: true, maxlength: 5000 })} ${desk.problems()}
       <div class="actions">
-        ${button(t(id ? "chair.amend.save" : "chair.add.save"), { kind: "main", type: "submit", busy: desk.busy })}
+        ${button(t(id ? "chair.amend.save" : "chair.add.save"), { kind: "main", type: "submit" })}
         ${button(t("cancel"), { onClick: leave })}
       </div>`;
     const save = form.view(content, async (values) => {

@@ -94,6 +94,6 @@ export class Obstacles extends Component {
     const onClick = () => desk.try(() => follow().then(() => Promise.all([desk.reload(), this.load()])));
     const text = html`${asWritten(title)}<br />${t("chair.obstacle.scheme")}`;
     return html`${notice({ kind: "warn", title: t("chair.obstacle", { count: 1 }), text })}
-      ${desk.isObserver ? nothing : html`<p>${button(t("chair.obstacle.follow"), { busy: desk.busy, onClick })}</p>`}`;
+      ${desk.isObserver ? nothing : html`<p>${button(t("chair.obstacle.follow"), { onClick })}</p>`}`;
   }
 }

@@ -74,7 +74,7 @@ export class Screen extends Component {
             <div class="panel next">
               <p class="soft">${t("chair.minutes")}</p>
               ${checkbox("people", t("agenda.minutes.people"), minutes.attendance ?? attended <= LISTED, listPeople)}
-              ${button(t("results.print"), { kind: "main", busy: desk.busy, onClick: minutes.print })}
+              ${button(t("results.print"), { kind: "main", onClick: minutes.print })}
             </div>
             ${reuseButton(desk)} ${this.#menu(record)}
           </div>

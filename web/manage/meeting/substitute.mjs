@@ -42,7 +42,7 @@ export class SubstituteForm {
       <p class="hint">${t("chair.substitute.about")}</p>
       ${form.field("name", { label: t("chair.substitute.name"), maxlength: 200 })}
       ${desk.mails ? form.field("email", { label: t("chair.substitute.email"), inputmode: "email" }) : nothing}
-      <p>${button(t("chair.substitute.save"), { type: "submit", busy: desk.busy })}
+      <p>${button(t("chair.substitute.save"), { type: "submit" })}
         ${button(t("cancel"), { onClick: cancel })}</p></div>`;
     return form.view(content, ({ name, email }) =>
       desk.tryAt("substitute-name", () => this.#seat(member, name.trim(), email.trim())),

@@ -50,7 +50,7 @@ export function sendingView(form, [sent], controls) {
     if (!sent && !Object.keys(counts).length) return form.desk.refuse("", t("teller.empty"));
     return controls.run(() => api.put(pathOf(form), { counts }));
   };
-  return html`<div class="actions">${button(t("teller.send"), { kind: "main", busy: form.desk.busy, onClick })}</div>`;
+  return html`<div class="actions">${button(t("teller.send"), { kind: "main", onClick })}</div>`;
 }
 
 /** Two tellers who saw the same member's hand do not make it two. @param {Part} part @param {Report[]} reports @returns {Count | undefined} */

@@ -44,7 +44,7 @@ export class Tellers extends Component {
     };
     const fields = html`${form.field("email", { label: t("tellers.email"), type: "email", inputmode: "email" })}
       ${form.field("name", { label: t("tellers.name"), maxlength: 200 })}
-      ${button(t("tellers.add"), { kind: "main", type: "submit", busy: desk.busy })}`;
+      ${button(t("tellers.add"), { kind: "main", type: "submit" })}`;
     const link = new URL(`/teller/#${desk.election.id}`, document.baseURI).href;
     const list = html`<ul class="people">${this.#tellers.map(row)}</ul>
       <p class="addresses">${t("tellers.address")}<br /><a href=${link} target="_blank" translate="no">${link}</a></p>`;

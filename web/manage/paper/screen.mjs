@@ -92,7 +92,7 @@ export class Screen extends Component {
       });
     const text = t(hasPapers ? "paper.count.next" : "paper.ticks.none.text");
     const onClick = () => confirmStep(desk, { title: t(`${key}.title`), text, yes: t(key), onYes });
-    return html`<div class="actions">${button(t(key), { kind: hasPapers ? "main" : "plain", busy: desk.busy, onClick })}</div>`;
+    return html`<div class="actions">${button(t(key), { kind: hasPapers ? "main" : "plain", onClick })}</div>`;
   }
 
   /** @param {Schemas["VoterView"]} voter @param {string} name */
@@ -137,7 +137,7 @@ export class Screen extends Component {
     return html`<p class="lead">${t("paper.enter.lead")}</p>
       ${entered && !entered.current ? notice({ kind: "warn", text: t("paper.outdated") }) : nothing}
       ${votes.voters.length ? this.form.view() : html`<p>${t("paper.none")}</p>`}
-      <div class="actions">${button(t("paper.review"), { kind: "main", busy: desk.busy, onClick: () => this.#review() })}</div>`;
+      <div class="actions">${button(t("paper.review"), { kind: "main", onClick: () => this.#review() })}</div>`;
   }
 
   #review() {
@@ -169,7 +169,7 @@ export class Screen extends Component {
     return html`${notice({ kind: final ? "good" : "warn", title: t(`paper.${state}`), text: t(`paper.${state}.text`) })}
       ${summary(votes, batches)}
       <div class="actions">
-        ${mayConfirm ? button(t("paper.confirm"), { kind: "main", busy: desk.busy, onClick }) : nothing}
+        ${mayConfirm ? button(t("paper.confirm"), { kind: "main", onClick }) : nothing}
         ${final ? button(t("live.results"), { kind: "main", onClick: () => desk.go("results") }) : nothing}
         ${votes.state.changeable && !desk.isObserver ? button(t("paper.correct"), { onClick: correct }) : nothing}
       </div>`;

@@ -50,7 +50,7 @@ export class Screen extends Component {
     const label = t(archived ? "archive.undo" : "archive.go");
     return html`${archived ? notice({ kind: "good", text: t("archive.done") }) : nothing}
       <p>${t("archive.text")}</p>
-      <p>${button(label, { kind: archived ? "plain" : "main", busy: desk.busy, onClick: () => desk.try(toggle) })}</p>`;
+      <p>${button(label, { kind: archived ? "plain" : "main", onClick: () => desk.try(toggle) })}</p>`;
   }
 
   /** @param {Preview} preview */
@@ -81,7 +81,7 @@ export class Screen extends Component {
         ${this.#minutes?.buttons("plain") ?? nothing}
         ${button(t("tidy.save.list"), { onClick: () => desk.try(() => saveRoll(desk)) })}
       </p>
-      <p>${button(t("tidy.erase"), { busy: desk.busy, onClick: () => this.#confirm() })}</p>`;
+      <p>${button(t("tidy.erase"), { onClick: () => this.#confirm() })}</p>`;
   }
 
   #confirm() {

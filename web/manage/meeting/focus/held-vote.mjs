@@ -103,14 +103,14 @@ export class HeldVote {
     const ways = hasRuling && hasRound ? this.#waysView(vote, way) : nothing;
     const later = steps.later(vote.id);
     if (hasRuling && (!hasRound || way === "ruling")) {
-      const ruling = button(t("chair.tie"), { kind: "main", busy: desk.busy, onClick: this.focus.rulings.open });
+      const ruling = button(t("chair.tie"), { kind: "main", onClick: this.focus.rulings.open });
       return { choices: ways, buttons: [ruling, later], isRuling: true };
     }
     if (warningsOf(entries, "partial_repeat").length) {
       const onClick = () => this.focus.annulling.propose(vote, t("desk.left.repeat"));
       return {
         choices: [notice({ kind: "warn", text: t("desk.repeat.whole.text") }), quorumNotice(steps, entries)],
-        buttons: [button(t("desk.repeat.whole"), { kind: "main", busy: desk.busy, onClick }), later],
+        buttons: [button(t("desk.repeat.whole"), { kind: "main", onClick }), later],
       };
     }
     const label = kinds.includes("repeat") ? "desk.repeat" : vote.first_round ? "chair.further" : "chair.second";

@@ -68,14 +68,13 @@ export class Rewording {
 
   /** @param {Vote} vote @param {Entry} entry @returns {Pick<import("./card.mjs").Card, "body" | "buttons">} */
   card(vote, entry) {
-    const { desk } = this;
     const form = this.#form(vote, entry);
     const body = html`${this.#amendments(entry, t("desk.reword.ask"))}
       ${form.field("text", { label: t("desk.reword.text"), lines: true, maxlength: 2000 })}
       ${vote.questions[0].full_text ? form.field("full_text", { label: t("desk.reword.full"), lines: true }) : nothing}`;
     const buttons = [
-      button(t("desk.reword.save"), { kind: "main", busy: desk.busy, onClick: () => this.#save(vote, form) }),
-      button(t("desk.reword.keep"), { busy: desk.busy, onClick: () => form.set({ isKept: true }) }),
+      button(t("desk.reword.save"), { kind: "main", onClick: () => this.#save(vote, form) }),
+      button(t("desk.reword.keep"), { onClick: () => form.set({ isKept: true }) }),
     ];
     return { body, buttons };
   }

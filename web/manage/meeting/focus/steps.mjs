@@ -53,19 +53,19 @@ export class Steps {
     if (desk.isObserver) return nothing;
     if (!next) return business.subjects.length || business.open.vacancies.length ? this.toEnding(kind) : this.end(kind);
     const label = html`<span>${parts("desk.next", { title: asWritten(next.title) })}</span>`;
-    return button(label, { kind, id: "onward", busy: desk.busy, onClick: () => this.goTo(next.id) });
+    return button(label, { kind, id: "onward", onClick: () => this.goTo(next.id) });
   }
 
   /** Draws the button that leaves this item open and goes on. @param {string} id */
   later(id) {
     const next = this.business.after(id);
     if (!next || this.desk.isObserver) return nothing;
-    return button(t("desk.later"), { id: "onward", busy: this.desk.busy, onClick: () => this.goTo(next) });
+    return button(t("desk.later"), { id: "onward", onClick: () => this.goTo(next) });
   }
 
   /** @param {Kind} kind */
   toEnding(kind) {
-    return button(t("desk.ending.see"), { kind, busy: this.desk.busy, onClick: () => this.goTo(ENDING) });
+    return button(t("desk.ending.see"), { kind, onClick: () => this.goTo(ENDING) });
   }
 
   /** Draws the button that ends the meeting, which asks first. @param {Kind} kind */

@@ -58,7 +58,7 @@ export class TieRule {
       isElection(contest) ? this.#choice(edit, contest, number) : nothing,
     );
     return html`<form novalidate @submit=${submitting(() => this.controls.run(save))}>${choices}
-      ${button(t("desk.tie.save"), { kind: "main", type: "submit", busy: this.desk.busy })}</form>`;
+      ${button(t("desk.tie.save"), { kind: "main", type: "submit" })}</form>`;
   }
 
   /** @param {Edit} edit @param {Contest} contest @param {number} number */
