@@ -168,6 +168,8 @@ async def adding(summary: Locator, rule: str) -> AsyncIterator[Page]:
 
 async def count_by(summary: Locator, method: str) -> None:
     async with changing(summary, "Method") as page:
+        if await page.locator(f".other-methods:not([open]) [value={method}]").count():
+            await page.click(".other-methods summary")
         await page.locator(f"input[name^=way-][value={method}]").check()
 
 

@@ -52,7 +52,7 @@ class Society:
             await self._present_the_candidates(page)
             await self._give_everybody_a_code(page)
             await console.change(page, "dates")
-            await page.select_option("#publish", label="When I announce it, for members with the link")
+            await page.select_option("#publish", label="When I announce it")
             await console.set_dates(page, "closes")
             await console.change(page, "trustees")
             await console.invite(page, self.trustees)

@@ -29,7 +29,7 @@ def test_on_a_server_for_members_no_audience_promises_more_than_the_members():
           api.get = async () => ({{ members_only }});
           await readReaders();
           const words = AUDIENCES.map(audienceWords);
-          const texts = words.flatMap(({{ label, hint, labelAt }}) => [label, hint, labelAt("")]);
+          const texts = words.flatMap(({{ label, hint }}) => [label, hint]);
           console.log(JSON.stringify(texts));
         }}
     """)

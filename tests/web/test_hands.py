@@ -172,8 +172,7 @@ async def test_with_paper_the_count_waits_until_the_committee_says_that_none_cam
         async with page.expect_response(lambda response: response.request.method == "PATCH"):
             await page.get_by_label("Members may also vote on paper").check()
         await sue.show(f"{b64(election)}/dates")
-        await expect(page.locator("#publish option")).to_contain_text(["Once the papers are entered"] * 3)
-        await expect(page.locator("#publish option")).to_have_count(3)
+        await expect(page.locator("#publish option")).to_have_text(["Once the papers are entered"])
         await look(page, "paper-dates")
         await sue.show(f"{b64(election)}/review")
         await says(page, "The count waits until you enter the paper ballots")

@@ -92,11 +92,16 @@ async def test_an_organiser_pastes_lists_and_has_to_choose_the_formula(console):
         async def press(name):
             await page.get_by_role("button", name=name, exact=True).click()
 
+        await press("Change: Question and seats")
+        await page.get_by_label("Share seats among party lists").check()
+        await press("Done")
         await press("Change: Method")
         await page.check("[value=open_list]")
         await page.select_option("#ticks-0", "3")
         await press("Done")
         await press("Change: Lists")
+        await press("Candidates of one list")
+        await expect(page.locator(".list-card .candidates input")).to_have_count(2)
         await press("Remove the list and its names: List 1")
         await expect(page.locator(".list-card .candidates input")).to_have_count(1)
         await page.locator("#option-0-0").evaluate(PASTE, "Ines\nJan")

@@ -146,7 +146,7 @@ async def test_a_list_with_weights_and_a_meeting_take_over_what_was_typed(club: 
 
         await sue.show(FORM)
         await fill_in()
-        await page.get_by_role("link", name="Meeting", exact=True).click()
+        await page.get_by_role("link", name="Meeting Live voting").click()
         await expect(page.locator("main")).to_contain_text("What you have typed is kept")
         await page.fill("#title", "Owners' meeting")
         await press(page, "Save")

@@ -50,15 +50,6 @@ def test_a_copy_keeps_the_lot_and_a_saved_draft_still_follows_the_default():
     assert rules_after(copy + saved) == [None, None, "decide", "open"]
 
 
-def test_the_editor_warns_whenever_it_takes_the_ruling_away_by_itself():
-    steps = """const { hasStricterDefault } = await import("./web/manage/contests/ties.mjs");
-        const contest = newElection();
-        const { choose, majority, method } = edit(contest);
-        const changes = [() => majority(">1/2"), () => majority(undefined), () => method("irv"), () => choose("open")];
-        for (const change of changes) answer(change() ?? hasStricterDefault(contest));"""
-    assert rules_after(steps) == ["decide", "open", True, "decide", False, None, True, "open", False]
-
-
 def test_a_motion_gets_no_rule_for_ties():
     steps = """const { kind } = edit(newMotion()); kind("people"); kind("motion");"""
     assert rules_after(steps) == [None, "decide", None]

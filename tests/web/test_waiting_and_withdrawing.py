@@ -49,13 +49,13 @@ async def kinds_about(town, election):
 
 
 async def choose_that_the_count_waits(page):
-    await page.select_option("#publish", label="At a later time, on the front page")
+    await page.select_option("#publish", label="At a later time")
     await page.fill("#counts_at", "2020-06-19T20:00")
     await page.click("main .actions button.main")
     await page.wait_for_selector("#counts_at-error")
     assert await page.input_value("#counts_at") == "2020-06-19T20:00"
     await look(page, "dates")
-    await page.select_option("#publish", label="When I announce it, for anyone with the link")
+    await page.select_option("#publish", label="When I announce it")
     await page.click("main .actions button.main")
     await page.wait_for_url("**/summary")
 

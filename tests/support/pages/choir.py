@@ -15,6 +15,7 @@ from tests.stories.stage import Stage
 from tests.support.links import mailed_link
 from tests.support.mail import text_of
 from tests.support.waiting import until
+from tests.web.controls import choose_from_menu
 from tests.web.shots import device, flaws
 
 SECRETARY = "secretary@choir.example"
@@ -77,8 +78,9 @@ class Choir:
             await press(page, "Send 25 invitations")
             await expect(page.locator("h1")).to_have_text("25 invitations sent")
             effort, self.id = await Effort.of(mail, page), console.election_on(page)
-            await page.get_by_label("This is my own device").check()
             await self.look(page, "sent")
+            await choose_from_menu(page, "menu", "Your account")
+            await page.get_by_label("This is my own device").check()
         closes = (await self.town.organiser.election(unb64(self.id)))["closes_at"]
         assert datetime.fromisoformat(closes).astimezone(ZoneInfo(ZONE)).weekday() == FRIDAY
         assert sorted(letter["To"].addresses[0].addr_spec for letter in self.town.letters(QUESTION)) == sorted(SINGERS)

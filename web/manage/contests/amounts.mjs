@@ -4,6 +4,8 @@
 import { readShare } from "../../lib/counting/conditions.mjs";
 import { plainDigits } from "../../ui/i18n.mjs";
 
+export const USUAL_SHARES = [">1/2", ">=3/5", ">=2/3", ">=3/4", ">=1/1"];
+
 /** As statutes put it in the languages of the console, without the spaces. */
 const MORE_THAN = /^(morethan|over|mehrals|über|plusde)/i;
 const AT_LEAST = /^(atleast|mindestens|aumoins|≥)/i;

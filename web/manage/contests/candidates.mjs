@@ -191,12 +191,16 @@ function nameField(form, { lines }, candidate) {
     if (lines[at + 1]?.name === "") focusLine(form, lines[at + 1]);
     else if (candidate.name.trim()) insert(form, candidate, [""]);
   };
-  /** A list becomes one line for each name. @param {ClipboardEvent} event */
+  /** A list becomes one line for each name, and replaces a name that is selected. @param {ClipboardEvent} event */
   const paste = (event) => {
     const names = pastedOptions(event.clipboardData?.getData("text") ?? "");
     if (names.length < 2) return;
     event.preventDefault();
-    addNames(form, candidate, names);
+    const { value, selectionStart, selectionEnd } = inputOf(event);
+    const selection = value.slice(selectionStart ?? 0, selectionEnd ?? 0);
+    if (!value.trim() || selection.trim() !== value.trim()) return addNames(form, candidate, names);
+    form.onChange(() => typeOver(form.draft, form.contest, candidate, names[0], namesElsewhere(form)));
+    insert(form, candidate, names.slice(1));
   };
   /** @param {Event} event */
   const type = (event) => {

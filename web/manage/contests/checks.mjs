@@ -9,6 +9,7 @@ import { isCount, typedAmount, typedShare } from "./amounts.mjs";
 import {
   confirmationOf,
   hasLists,
+  hasUnsortedNames,
   kindOf,
   linesOf,
   linesOn,
@@ -114,7 +115,8 @@ function* inLists(contest) {
     if (key && listNames.indexOf(key) < place) yield [...where, "options.twice", { name: list.name }];
     if (names.includes(key)) yield [...where, "cause.list_named_as_candidate", { list: list.name }];
   }
-  for (const { name } of unlisted(contest)) yield ["candidates", "option-0", "cause.on_no_list", { name }];
+  if (hasUnsortedNames(contest)) yield ["candidates", "option-0", "lists.names.missing"];
+  else for (const { name } of unlisted(contest)) yield ["candidates", "option-0", "cause.on_no_list", { name }];
   const count = listNames.filter(Boolean).length;
   if (count > MAX_OPTIONS) yield ["candidates", "option-0", "lists.many", { count, limit: MAX_OPTIONS }];
   if (!rules.formula) yield ["formula", "formula", "formula.missing"];

@@ -6,7 +6,7 @@ import { MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { methodsWith, traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { LIST_RULES, tidyRules } from "./tidy.mjs";
-import { defaultTies } from "./ties.mjs";
+import { defaultTies, withDefaultTies } from "./ties.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -25,6 +25,7 @@ import { defaultTies } from "./ties.mjs";
  *   `aside` is what it was before it became a motion, or stopped being one. `hasChosenTies`: its rule for ties no longer
  *   follows the default.
  * @typedef {"motion" | "people" | "things"} Kind
+ * @typedef {Kind | "lists"} Subject What the organiser says is decided. Lists are a way to elect people.
  */
 
 export const MOST_CONTESTS = 50;
@@ -42,6 +43,18 @@ export function methodsFor(seats) {
   return [...transferring, ...others];
 }
 
+/** @type {Record<Subject, string[]>} */
+const USUAL_METHODS = {
+  motion: ["motion"],
+  people: ["plurality", "approval", "irv", "stv"],
+  things: ["plurality", "approval", "irv", "stv", "borda"],
+  lists: ["closed_list", "open_list"],
+};
+
+/** Lists the methods that most organisers want, the commonest first. @param {Contest} contest @param {Subject} subject */
+export const usualMethods = (contest, subject = subjectOf(contest)) =>
+  USUAL_METHODS[subject].filter((method) => subject === "lists" || methodsFor(seatsOf(contest)).includes(method));
+
 export const newId = () => crypto.randomUUID().slice(0, 8);
 /** @returns {Candidate} */
 export const newCandidate = (name = "") => ({ id: newId(), name });
@@ -52,6 +65,8 @@ export const seatsOf = ({ rules }) => rules.seats ?? 1;
 /** @param {{method: string, rules?: Rules}} contest @returns {Kind} */
 export const kindOf = ({ method, rules = {} }) =>
   traitsOf(method).isMotion ? "motion" : rules.things ? "things" : "people";
+/** @param {Contest} contest @returns {Subject} */
+export const subjectOf = (contest) => (hasLists(contest) ? "lists" : kindOf(contest));
 /** Those with a line in the table, which "none of these" has not. @param {Contest} contest */
 export const linesOf = ({ candidates, rules }) => candidates.filter(({ id }) => id !== rules.none_of_these);
 /** @param {Contest} contest */
@@ -70,12 +85,22 @@ export function unlisted(contest) {
   const members = new Set(listsOf(contest).flatMap(({ candidates }) => candidates));
   return standing(contest).filter(({ id }) => !members.has(id));
 }
+/** Tells whether names were typed before lists were chosen, and may be those of lists or of people. @param {Contest} contest */
+export const hasUnsortedNames = (contest) =>
+  hasLists(contest) && !listsOf(contest).length && standing(contest).length > 0;
+/** @param {Contest} contest */
+export const hasNamedList = (contest) => listsOf(contest).some(({ name }) => name.trim());
+/** Returns the rules that make up its quorum, with undefined for those that it lacks. @param {Contest} contest @returns {Rules} */
+export const quorumRules = ({ rules: { quorum, quorum_by, quorum_of } }) => ({ quorum, quorum_by, quorum_of });
 /** The rules that only its Yes/No votes have. @param {Contest} contest */
 export const confirmationOf = (contest) => (contest.nominations ?? contest).yes_no?.rules;
 /** Whether anything was typed. A motion comes with its answers. @param {Contest} contest */
 export const isBegun = (contest) =>
   Boolean(
-    contest.text.trim() || contest.full_text.trim() || (!traitsOf(contest.method).isMotion && standing(contest).length),
+    contest.text.trim() ||
+      contest.full_text.trim() ||
+      hasNamedList(contest) ||
+      (!traitsOf(contest.method).isMotion && standing(contest).length),
   );
 
 /** With all that the API leaves out. @param {any} saved @returns {Contest} */
@@ -112,7 +137,7 @@ export const newMotion = (text = "", answers = usualAnswers()) =>
 export const withRules = (rules, changes) =>
   Object.fromEntries(Object.entries({ ...rules, ...changes }).filter(([, value]) => value !== undefined));
 
-/** @param {Contest} contest @param {Kind} kind @returns {Contest} */
+/** Changes what is decided, and keeps the question, the names and the quorum. @param {Contest} contest @param {Subject} kind @returns {Contest} */
 export function ofKind(contest, kind) {
   const { id, text, full_text, groups, aside } = contest;
   const other = aside ?? (kind === "motion" ? newMotion() : newElection());
@@ -120,8 +145,17 @@ export function ofKind(contest, kind) {
   const switched = isAlike
     ? contest
     : { ...other, id, text, full_text, groups, aside: { ...contest, aside: undefined } };
-  const changed = kind === "things" && hasLists(switched) ? byMethod(switched, "approval") : switched;
-  return { ...changed, rules: withRules(changed.rules, { things: kind === "things" || undefined }) };
+  const method = hasLists(switched) === (kind === "lists") ? switched.method : usualMethods(switched, kind)[0];
+  const changed = withDefaultTies(switched, byMethod(switched, method));
+  const things = kind === "things" || undefined;
+  return { ...changed, rules: withRules(changed.rules, { ...quorumRules(contest), things }) };
+}
+
+/** Lets members nominate the candidates, or no longer. Typed names stay. @param {Contest} contest @param {boolean} isOn @returns {Contest} */
+export function withNominations(contest, isOn) {
+  const typedLines = contest.candidates.filter(({ name, nominated }) => name.trim() && !nominated);
+  const candidates = isOn || standing(contest).length ? typedLines : [...emptyLines(), ...typedLines];
+  return { ...contest, nominations: isOn ? {} : null, unopposed: false, candidates };
 }
 
 /** @type {Record<string, (traits: import("../../lib/counting/traits.mjs").Traits) => boolean>} */
@@ -150,7 +184,8 @@ export function byMethod(contest, method) {
   for (const rule of LIST_RULES) if (rule in contest.rules) rules[rule] = contest.rules[rule];
   const grades = traits.marking === "grades" ? t("way.grades").split("|") : [];
   const changed = { ...contest, method, rules, grades, max_choices: proposedChoices(contest, method) };
-  return traits.hasLists && !rules.lists ? withFirstList(changed) : changed;
+  if (!traits.hasLists || hasLists(contest) || hasNamedList(contest)) return changed;
+  return standing(contest).length ? { ...changed, rules: { ...rules, lists: [] } } : withEmptyLists(changed, ["", ""]);
 }
 
 /** Proposes a tick or a vote for each seat, but one vote for an open list. @param {Contest} contest @param {string} method */
@@ -160,10 +195,12 @@ function proposedChoices(contest, method) {
   return traits.hasLists ? 1 : Math.min(seatsOf(contest), MOST_POINTS);
 }
 
-/** Puts all lines on one list, which has no name yet. @param {Contest} contest @returns {Contest} */
-function withFirstList(contest) {
-  const lists = [{ name: "", candidates: linesOf(contest).map(({ id }) => id) }];
-  return { ...contest, rules: { ...contest.rules, lists } };
+/** Replaces all lines by lists with these names, each with one empty line. @param {Contest} contest @param {string[]} names @returns {Contest} */
+export function withEmptyLists(contest, names) {
+  const lines = names.map(() => newCandidate());
+  const lists = names.map((name, place) => ({ name, candidates: [lines[place].id] }));
+  const answers = contest.candidates.filter(({ id }) => id === contest.rules.none_of_these);
+  return { ...contest, candidates: [...lines, ...answers], rules: { ...contest.rules, lists } };
 }
 
 /** A ranking stays a ranking, and voters keep one tick for each seat. @param {Contest} contest @param {number} seats */

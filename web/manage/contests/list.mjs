@@ -23,9 +23,11 @@ import {
   MOST_CONTESTS,
   newElection,
   newId,
+  quorumRules,
   seatsOf,
   standing,
   typedContest,
+  withRules,
 } from "./contest.mjs";
 import { ContestForm, NO_ROLL, numbers } from "./form.mjs";
 import { oneOfficeFields } from "./one-office.mjs";
@@ -208,6 +210,7 @@ export class Screen extends Component {
         ${part?.fields?.() ?? (isQuestion ? this.#questionFields(form) : this.#offers(form))} ${this.desk.problems()}
         <div class="actions">
           ${ownActions === nothing ? button(t(name === NEW_RULE ? "cancel" : "part.done"), { kind: name === NEW_RULE ? "plain" : "main", type: "submit" }) : ownActions}
+          ${name === "quorum" ? this.#quorumForAll(form) : nothing}
           ${part?.remove ? button(t("part.remove"), { onClick: remove }) : nothing}
           ${name === "voters" ? this.#repeating(form) : nothing} ${isQuestion ? this.#removing(contest) : nothing}
         </div>
@@ -268,6 +271,20 @@ export class Screen extends Component {
       ${dialog({ id: "removing", title: t("questions.remove"), text: asWritten(contest.text), yes: t("remove"), no: t("cancel"), onYes: remove })}`;
   }
 
+  /** Offers to give this contest's quorum to all that are voted on. @param {ContestForm} form */
+  #quorumForAll(form) {
+    const contests = this.draft.contests.filter(({ unopposed }) => !unopposed);
+    if (contests.length < 2) return nothing;
+    const copyQuorum = () => {
+      for (const contest of contests) contest.rules = withRules(contest.rules, quorumRules(form.contest));
+    };
+    const onClick = () => {
+      if (!faultsOf(form.contest, form.number).some(({ part }) => part === "quorum")) this.#change(copyQuorum);
+      this.#done(form);
+    };
+    return button(t("part.quorum.all"), { onClick });
+  }
+
   /** One contest for each group that is ticked, or else for all. The first keeps the candidates. @param {ContestForm} form */
   #repeating({ contest, number, groups: onRoll }) {
     const { contests } = this.draft;
@@ -315,12 +332,15 @@ export class Screen extends Component {
     return fault ? this.desk.refuse(fault.field, fault.text) : this.#close();
   }
 
-  /** What statutes say of "none of these" and of the order of names usually holds for every office. */
+  /** What statutes say of "none of these" and of the order of names usually holds for every office, as does a shared quorum. */
   #add() {
     const { contests } = this.draft;
     const last = contests.filter((contest) => kindOf(contest) === "people").at(-1);
     const none = last?.candidates.find(({ id }) => id === last.rules.none_of_these);
     const contest = { ...(none ? withNone(newElection(), none.name) : newElection()), shuffle: last?.shuffle ?? false };
+    const quorums = contests.filter(({ unopposed }) => !unopposed).map(quorumRules);
+    const isShared = quorums.length > 1 && new Set(quorums.map((rules) => Object.values(rules).join())).size === 1;
+    if (isShared) contest.rules = withRules(contest.rules, quorums[0]);
     this.#change(() => contests.push(contest));
     this.#edit(contest, NEW_CONTEST);
     document.getElementById(`text-${contests.length - 1}`)?.focus();

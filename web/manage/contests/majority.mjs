@@ -8,7 +8,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { distinctRounds } from "../../ui/rules.mjs";
 import { menu } from "../choices.mjs";
-import { typedShare } from "./amounts.mjs";
+import { typedShare, USUAL_SHARES } from "./amounts.mjs";
 import { takesConditions } from "./checks.mjs";
 import { withRules } from "./contest.mjs";
 import { numbers, spliced } from "./form.mjs";
@@ -20,7 +20,6 @@ import { tidyCondition } from "./tidy.mjs";
  * @import { ContestForm } from "./form.mjs"
  */
 
-const USUAL_SHARES = [">1/2", ">=3/5", ">=2/3", ">=3/4", ">=1/1"];
 const EXAMPLE_VOTES = 33;
 const [MOST_CONDITIONS, MOST_DISTINCT_ROUNDS] = [20, 8];
 export const NO_MAJORITY = Object.fromEntries(MAJORITY_RULES.map((rule) => [rule, undefined]));

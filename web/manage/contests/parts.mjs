@@ -12,13 +12,16 @@ import { candidateTable, changeCandidate } from "./candidates.mjs";
 import { facesYesOrNo, isUncontested } from "./checks.mjs";
 import {
   byMethod,
-  emptyLines,
   hasLists,
+  hasNamedList,
   kindOf,
   methodsFor,
   ofKind,
   seatsOf,
   standing,
+  subjectOf,
+  usualMethods,
+  withNominations,
   withSeats,
 } from "./contest.mjs";
 import { inOrder, newPart, numbers } from "./form.mjs";
@@ -55,10 +58,19 @@ export function seatsField(form) {
 /** @param {ContestForm} form */
 export function questionFields(form) {
   const { contest, number } = form;
-  const kinds = menu("kind", ["motion", "people", "things"]);
-  const buttons = radioButtons(`kind-${number}`, kinds, kindOf(contest), (kind) => form.change(ofKind(contest, kind)));
+  const obstacle = obstacleToLists(form);
+  /** @type {import("../choices.mjs").Option[]} */
+  const kinds = [
+    ...menu("kind", ["motion", "people", "things"]),
+    ["lists", t("kind.lists"), obstacle, Boolean(obstacle)],
+  ];
+  const buttons = radioButtons(`kind-${number}`, kinds, subjectOf(contest), (kind) =>
+    form.change(ofKind(contest, kind)),
+  );
   const isMotion = traitsOf(contest.method).isMotion;
-  const subject = html`<fieldset><legend>${t("kind")}</legend>${buttons}</fieldset> ${isMotion ? nothing : seatsField(form)}`;
+  const dropsLists = hasNamedList(contest) && !hasLists(contest);
+  const warning = dropsLists ? html`<p class="hint under">${t("way.lists.dropped")}</p>` : nothing;
+  const subject = html`<fieldset><legend>${t("kind")}</legend>${buttons}${warning}</fieldset> ${isMotion ? nothing : seatsField(form)}`;
   return html`${textField(form, t("questions.text"), t("questions.text.hint"))} ${form.isFurtherRound ? nothing : subject}
     ${isMotion || contest.full_text || contest.aside?.full_text ? wordingField(form) : nothing}`;
 }
@@ -71,20 +83,21 @@ export const answerFields = (form) =>
     }),
   );
 
+/** @param {ContestForm} form */
+export const nominationsField = (form) =>
+  form.checkbox("nominated", t("options.nominate"), Boolean(form.contest.nominations), (isOn) =>
+    form.change(withNominations(form.contest, isOn)),
+  );
+
 /** @param {ContestForm} form @param {boolean} [isNew] Then its lines are still empty. */
 export function candidateFields(form, isNew = false) {
   const { contest } = form;
   const isFirstRound = !form.isFurtherRound;
-  const toggle = (/** @type {boolean} */ isOn) => {
-    const listed = contest.candidates.filter(({ name, nominated }) => name.trim() && !nominated);
-    const candidates = isOn || standing(contest).length ? listed : [...emptyLines(), ...listed];
-    form.change({ nominations: isOn ? {} : null, unopposed: false, candidates });
-  };
   const hasNominees = contest.candidates.some(({ nominated }) => nominated);
   const mayChoose =
     isFirstRound && !hasNominees && !form.desk.isCorrecting && (kindOf(contest) === "people" || contest.nominations);
   const hasSeatsForAll = kindOf(contest) === "people" && isUncontested(contest) && isFirstRound && !isNew;
-  return html`${mayChoose ? form.checkbox("nominated", t("options.nominate"), Boolean(contest.nominations), toggle) : nothing}
+  return html`${mayChoose ? nominationsField(form) : nothing}
     ${candidateTable(form)} ${contest.unopposed || hasSeatsForAll ? unopposedFields(form) : nothing}`;
 }
 
@@ -148,45 +161,46 @@ export const methodName = (method) => `${t(`way.${method}`)} (${t(`way.${method}
 
 /** Says why this contest cannot be changed to lists, or returns "". @param {ContestForm} form */
 function obstacleToLists({ contest, draft, desk }) {
-  if (contest.nominations) return t("way.lists.nominations");
+  if (hasLists(contest)) return "";
+  if (contest.nominations || contest.aside?.nominations) return t("way.lists.nominations");
   return draft.one_office || desk.meeting?.list.one_office ? t("way.lists.one_office") : "";
 }
 
-/** Draws what the chosen method asks, or has to say, directly below it. @param {ContestForm} form */
-function methodDetails(form) {
-  const { method, max_choices: most, rules } = form.contest;
+/** Asks how many votes or ticks each voter has. Returns null if the method settles that. @param {ContestForm} form */
+export function votesField(form) {
+  const { method, max_choices: most } = form.contest;
   const { marking, repeatsMarks } = traitsOf(method);
   const setMost = (/** @type {string} */ count) => form.change({ max_choices: Number(count) });
-  const details = [];
-  if (repeatsMarks) details.push(form.select("ticks", t("way.votes"), most, numbers(1, MOST_POINTS), setMost));
-  if (marking === "some") {
-    /** @type {[string, string][]} */
-    const counts = [["", t("way.ticks.any")], ...numbers(1, Math.max(MOST_SEATS, most))];
-    details.push(form.select("ticks", t("way.ticks"), most || "", counts, setMost));
-  }
-  if (hasLists(form.contest)) details.push(html`<p class="hint">${t("way.lists.next")}</p>`);
-  else if (rules.lists?.some((/** @type {{name: string}} */ { name }) => name.trim()))
-    details.push(html`<p class="hint">${t("way.lists.dropped")}</p>`);
-  return details.length ? html`<div class="telling">${details}</div>` : nothing;
+  if (repeatsMarks) return form.select("ticks", t("way.votes"), most, numbers(1, MOST_POINTS), setMost);
+  if (marking !== "some") return null;
+  /** @type {[string, string][]} */
+  const counts = [["", t("way.ticks.any")], ...numbers(1, Math.max(MOST_SEATS, most))];
+  return form.select("ticks", t("way.ticks"), most || "", counts, setMost);
 }
 
-/** @param {ContestForm} form */
+/** Draws what the chosen method asks directly below it. @param {ContestForm} form */
+function methodDetails(form) {
+  const votes = votesField(form);
+  return votes ? html`<div class="telling">${votes}</div>` : nothing;
+}
+
+/** Offers the usual methods for what is decided, and folds the others away. @param {ContestForm} form */
 function methodFields(form) {
   const { contest, number } = form;
-  const mayHaveLists = kindOf(contest) === "people" && !form.isFurtherRound;
-  const offered = methodsFor(seatsOf(contest)).filter((method) => mayHaveLists || !hasLists({ method }));
-  const methods = [...new Set([...offered, contest.method])];
-  /** @type {import("../choices.mjs").Option[]} */
-  const options = methods.map((method) => {
-    const obstacle = hasLists({ method }) && !hasLists(contest) ? obstacleToLists(form) : "";
-    return [method, methodName(method), obstacle || t(`way.${method}.count`), Boolean(obstacle)];
-  });
-  const buttons = radioButtons(`way-${number}`, options, contest.method, (name) =>
-    form.change(byMethod(contest, name)),
-  );
-  const hint = [seatsOf(contest) === 1 && mayHaveLists && t("way.several"), t("way.lacking")].filter(Boolean).join(" ");
-  return html`<fieldset><legend>${t("way")}</legend>
-    ${methods.map((method, at) => [buttons[at], method === contest.method ? methodDetails(form) : nothing])}
+  const usual = usualMethods(contest);
+  const fitting = hasLists(contest) ? [] : methodsFor(seatsOf(contest)).filter((method) => !hasLists({ method }));
+  const others = [...new Set([...fitting, contest.method])].filter((method) => !usual.includes(method));
+  const choose = (/** @type {string} */ method) => form.change(byMethod(contest, method));
+  /** @param {string} method */
+  const line = (method) => [
+    radioButtons(`way-${number}`, [[method, methodName(method), t(`way.${method}.count`)]], contest.method, choose),
+    method === contest.method ? methodDetails(form) : nothing,
+  ];
+  const fold = html`<details class="other-methods" ?open=${others.includes(contest.method)}>
+    <summary>${t("way.others")}</summary>${others.map(line)}</details>`;
+  const mayHaveLists = subjectOf(contest) === "people" && !form.isFurtherRound;
+  const hint = [mayHaveLists && t("way.several"), t("way.lacking")].filter(Boolean).join(" ");
+  return html`<fieldset><legend>${t("way")}</legend>${usual.map(line)} ${others.length ? fold : nothing}
     <p class="hint under">${hint} <a href="/help/guide/organisers#questions" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p></fieldset>`;
 }
 

@@ -7,7 +7,7 @@ import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { addLineLink, addNames, tableView } from "./candidates.mjs";
-import { linesOn, listsOf, newCandidate, unlisted } from "./contest.mjs";
+import { hasUnsortedNames, linesOn, listsOf, newCandidate, standing, unlisted, withEmptyLists } from "./contest.mjs";
 import { newPart, numbers, spliced } from "./form.mjs";
 
 /**
@@ -42,8 +42,32 @@ function summary({ contest }) {
   });
 }
 
+/** Asks what the names are that were typed before lists were chosen. @param {ContestForm} form */
+function namesQuestion(form) {
+  const { contest, desk, number } = form;
+  const id = `option-${number}-0`;
+  const error = desk.errorAt(id);
+  const lines = standing(contest);
+  const names = lines.map(({ name }) => name);
+  const makeLists = () => {
+    form.change(withEmptyLists(contest, names));
+    document.getElementById(id)?.focus();
+  };
+  const makeOneList = () => {
+    form.set({ lists: [{ name: "", candidates: lines.map((line) => line.id) }] });
+    focusField(form, "list0");
+  };
+  return html`<fieldset class="doubt-question" id=${id} tabindex="-1"><legend>${t("lists.names")}</legend>
+    <p>${asWritten(names.join(", "))}</p>
+    ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
+    <div class="actions">${button(t("lists.names.lists"), { onClick: makeLists })}
+      ${button(t("lists.names.people"), { onClick: makeOneList })}</div>
+  </fieldset>`;
+}
+
 /** @param {ContestForm} form */
 export function listFields(form) {
+  if (hasUnsortedNames(form.contest)) return namesQuestion(form);
   const { contest, desk, number } = form;
   const error = desk.errorAt(`option-${number}-0`);
   const lines = unlisted(contest);

@@ -3,7 +3,6 @@
 
 import { conditionsOf, hasSimpleMajority, isRecounted, MAJORITY_RULES } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
-import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import {
@@ -23,7 +22,7 @@ import { newPart, spliced } from "./form.mjs";
 import { addRounds, majorityFields, quorumFields, quorumOf, readBack, roundFields } from "./majority.mjs";
 import { SHARING_RULES } from "./sharing.mjs";
 import { questionOf, tidyRules } from "./tidy.mjs";
-import { hasStricterDefault, tieRules, tieSentence } from "./ties.mjs";
+import { tieRules, tieSentence } from "./ties.mjs";
 
 /**
  * @import { Contest, Detail, Rules } from "./contest.mjs"
@@ -117,12 +116,6 @@ function tieFields(form) {
   });
 }
 
-/** @param {Contest} contest */
-function tieSummary(contest) {
-  const warning = hasStricterDefault(contest) ? notice({ kind: "warn", text: t("ties.default") }) : nothing;
-  return html`${tieSentence(contest)}${warning}`;
-}
-
 /** @type {Record<string, Rule>} */
 const RULES = {
   ...SHARING_RULES,
@@ -172,7 +165,7 @@ const RULES = {
     isRequired: isElection,
     add: setting({ ties: "decide" }),
     fields: tieFields,
-    summary: ({ contest }) => (isElection(contest) ? tieSummary(contest) : t("rule.ties.decide")),
+    summary: ({ contest }) => (isElection(contest) ? tieSentence(contest) : t("rule.ties.decide")),
   },
   seat_names: labelForEachSeat("seat_names"),
   terms: labelForEachSeat("terms"),

@@ -33,14 +33,6 @@ export function withDefaultTies(before, after) {
   return ties === after.rules.ties ? after : { ...after, rules: ties ? { ...rules, ties } : rules };
 }
 
-/**
- * Tells whether the method or the majority has brought a rule that leaves a tie to no ruling. The organiser may have
- * read and accepted the earlier one.
- * @param {Contest} contest
- */
-export const hasStricterDefault = (contest) =>
-  !contest.hasChosenTies && contest.rules.ties !== "decide" && contest.rules.ties === defaultTies(contest);
-
 /** Returns the rules for ties that a method allows. Lists have no second ballot. @param {Election} election */
 export const tieRules = ({ method }) => (traitsOf(method).hasLists ? ["decide", "lot"] : ["decide", "open", "lot"]);
 

@@ -1,15 +1,23 @@
-// What the vote is called, and who asks for it.
+// What the vote is called, who asks for it, and who sees its result.
 
 import { button, field } from "../../ui/components.mjs";
 import { LANGUAGES, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { submitting } from "../form.mjs";
-import { NEW } from "../route.mjs";
+import { NEW, readRoute } from "../route.mjs";
 import { deleting } from "./deleting.mjs";
-import { audienceWords } from "./readers.mjs";
+import { audienceWords, readReaders } from "./readers.mjs";
 
 export class Screen extends Component {
+  load() {
+    return readReaders();
+  }
+
+  onShown() {
+    if (readRoute(location.hash).part === "audience") document.getElementById("audience")?.focus();
+  }
+
   view() {
     const { desk } = this;
     const { id } = desk.election;
@@ -18,7 +26,7 @@ export class Screen extends Component {
       <form class="card" novalidate @submit=${submitting(() => this.#next())}>
         ${textField(desk, "title")} ${textField(desk, "organised_by")} ${textField(desk, "contact")}
         ${textField(desk, "description", { lines: true, maxlength: 5000 })}
-        ${languageField(desk)} ${desk.problems()}
+        ${languageField(desk)} ${audienceField(desk)} ${desk.problems()}
         <div class="actions">${button(t("save"), { kind: "main", type: "submit", busy: desk.busy })}</div>
       </form>
       ${id === NEW ? deleting(desk) : nothing}
@@ -43,7 +51,7 @@ export function textField(form, name, more = {}) {
 
 export const AUDIENCES = ["everyone", "listed", "signed-in"];
 
-/** For a meeting, whose results are published as it goes. @param {Form} form */
+/** @param {Form} form */
 export function audienceField(form) {
   const options = AUDIENCES.map((name) => [name, audienceWords(name).label]);
   return textField(form, "audience", { hint: audienceWords(form.draft.audience).hint, options });

@@ -1,5 +1,5 @@
 // @ts-check
-// When the vote opens and closes, and how its result is published.
+// When the vote opens and closes, and when its result is published.
 
 import { button, field, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
@@ -10,8 +10,7 @@ import { closesFarAway, fromField, inAWeek, isSkipped, toField, yearOf, zone, zo
 import { Component } from "../component.mjs";
 import { Forecast } from "../dashboard/mail.mjs";
 import { submitting } from "../form.mjs";
-import { AUDIENCES, textField } from "./about.mjs";
-import { audienceWords, readReaders } from "./readers.mjs";
+import { textField } from "./about.mjs";
 
 /** @typedef {"opens_at" | "closes_at" | "counts_at"} TimeName */
 
@@ -27,7 +26,7 @@ export class Screen extends Component {
   forecast = new Forecast(this.desk);
 
   async load() {
-    await Promise.all([this.forecast.load(), readReaders()]);
+    await this.forecast.load();
   }
 
   view() {
@@ -69,28 +68,22 @@ export class Screen extends Component {
       ${radioButtons(name, menu(`dates.${name}`, ["hand", "time"]), chosen, choose)} ${this.#time(name)}</fieldset>`;
   }
 
-  /** One answer says when and for whom, and whether the result is mailed: see `scheduleResultMail`. */
+  /** One answer says when, and whether the result is mailed: see `scheduleResultMail`. */
   #publishing() {
     const { draft, mails } = this.desk;
     const byHand = draft.paper ? "paper" : "organiser";
     const chosen = draft.counts_at ? "time" : draft.count_waits ? byHand : "close";
     // A file or a program may have chosen otherwise for a vote with paper.
     const times = draft.paper ? [...new Set([byHand, chosen])] : ["close", byHand, "time"];
-    /** @type {[string, string][]} */
-    const options = times.flatMap((when) =>
-      AUDIENCES.map((who) => [`${when} ${who}`, audienceWords(who).labelAt(t(`publish.${when}`))]),
-    );
     const hint = [
       t(`publish.${chosen}.hint`),
       mails ? t(chosen === "organiser" ? "publish.unmailed" : "publish.mailed") : "",
-      audienceWords(draft.audience).hint,
     ].join(" ");
-    const onInput = (/** @type {string} */ answer) => {
-      const [when, audience] = answer.split(" ");
+    const onInput = (/** @type {string} */ when) => {
       const time = draft.counts_at ?? dayAfter(Date.parse(draft.closes_at ?? inAWeek()));
-      this.#set("counts_at", when === "time" ? time : null, { count_waits: when !== "close", audience });
+      this.#set("counts_at", when === "time" ? time : null, { count_waits: when !== "close" });
     };
-    const select = { label: t("publish"), hint, value: `${chosen} ${draft.audience}`, options, onInput };
+    const select = { label: t("publish"), hint, value: chosen, options: menu("publish", times), onInput };
     return [field({ name: "publish", ...select }), this.#time("counts_at", t("count.at.hint"))];
   }
 

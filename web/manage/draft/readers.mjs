@@ -19,17 +19,26 @@ export async function readReaders() {
 
 /**
  * Says who can read what, as a row of the summary or the review.
- * @param {{contact?: string, contests?: {method: string, rules?: Record<string, any>}[]}} draft
+ * @param {{contact?: string, audience?: string, contests?: {method: string, rules?: Record<string, any>}[]}} draft
  * @param {import("../desk.mjs").Election} [election] Not given for a meeting.
+ * @returns {import("./summary-rows.mjs").Row}
  */
-export function readersRow({ contact, contests = [] }, election) {
+export function readersRow({ contact, audience = "everyone", contests = [] }, election) {
   const isWithoutVote = election && election.id !== NEW && needsNoVote(election) && !lacksCandidates(election);
   if (isWithoutVote) return { label: t("readers"), text: t("results.committee_only") };
   const readers = forMembers ? "readers.members" : "readers.anybody";
   const link = html`<a href=${FORMER_MEMBERS} target="_blank" hreflang="en" title=${t("readers.former.end")}>${t("readers.former.link")}</a>`;
   const former = forMembers ? parts("readers.former", { link }) : "";
   const candidates = contests.some((contest) => kindOf(contest) === "people") ? t("readers.candidates") : "";
-  return { label: t("readers"), text: html`${t(contact ? `${readers}.contact` : readers)} ${candidates} ${former}` };
+  const resultPage =
+    audience === "everyone" ? "" : t("readers.result_page", { audience: audienceWords(audience).label });
+  // A correction's address has no room for the name of a field.
+  const screen = election && (election.basis ? "about" : "about/audience");
+  return {
+    screen,
+    label: t("readers"),
+    text: html`${t(contact ? `${readers}.contact` : readers)} ${candidates} ${former} ${resultPage}`,
+  };
 }
 
 /**
@@ -41,6 +50,5 @@ export function audienceWords(audience) {
   return {
     label: t(`about.audience.${name}`),
     hint: t(`about.audience.${forMembers ? "members" : audience}.hint`),
-    labelAt: (/** @type {string} */ when) => t(`publish.for.${name}`, { when }),
   };
 }

@@ -109,7 +109,7 @@ export class Screen extends Component {
     if (this.#hasOnlyLetters) rows.push(letters);
     if (this.#mayChange || this.#proxies) rows.push(proxiesRow(desk, this.#proxies));
     const contests = this.#meeting.votes.flatMap(({ questions }) => questions);
-    const readers = readersRow({ contact: desk.draft.contact, contests });
+    const readers = { ...readersRow({ ...desk.draft, contests }), screen: "meeting" };
     rows.push(this.#dateRow(), this.#quorumRow(), this.#secrecyRow(), readers, documentsRow(desk));
     if (this.#canMail) {
       const count = this.#invitations;

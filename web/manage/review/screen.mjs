@@ -154,7 +154,11 @@ export class Screen extends Component {
       [t("stage.voters"), voters, this.#changeLink("voters", t("stage.voters"))],
       [dates.label, dates.text, this.#changeLink("dates", dates.label)],
       [t("summary.secrecy"), secrecy.text(), secrecy.link()],
-      [readers.label, readers.text, nothing],
+      [
+        readers.label,
+        readers.text,
+        readers.screen && !this.#isOpened ? changeLink(desk, readers.screen, readers.label) : nothing,
+      ],
     ];
     const lines = rows.map(
       ([term, text, link]) =>

@@ -4,7 +4,6 @@
 import { progress } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { staySignedIn } from "../account/staying.mjs";
 import { Component } from "../component.mjs";
 import { Report } from "../dashboard/mail.mjs";
 import { holdsTheOnlyKey } from "../next.mjs";
@@ -39,7 +38,6 @@ export class Screen extends Component {
         <a class="button main" href=${address(id, "live")}>${t("simple.follow")}</a>
       </div>
       <p ?hidden=${!mayDraft()}>${t("reissue.typo")} <a href=${address(id, "reissue")}>${t("live.again")}</a></p>
-      ${staySignedIn()}
     </div>`;
   }
 }

@@ -1,14 +1,13 @@
 // @ts-check
-// A simple vote on one screen: the question, who votes, and until when. It edits the same draft as the summary does.
+// A simple vote on one screen: what is decided, who votes, and until when. It edits the same draft as the summary does.
 
-import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api } from "../../ui/api.mjs";
 import { button, field, notice } from "../../ui/components.mjs";
 import { icon, linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, svg } from "../../ui/page.mjs";
 import { facesYesOrNo, firstFault } from "../contests/checks.mjs";
-import { isBegun, MOST_CONTESTS, newElection, newMotion } from "../contests/contest.mjs";
+import { hasLists, isBegun, MOST_CONTESTS, newElection, newMotion, seatsOf, subjectOf } from "../contests/contest.mjs";
 import { ContestForm } from "../contests/form.mjs";
 import { textField } from "../contests/parts.mjs";
 import { deleting } from "../draft/deleting.mjs";
@@ -16,8 +15,8 @@ import { submitting } from "../form.mjs";
 import { LastList } from "../roll/last-list.mjs";
 import { ListField } from "../roll/list-field.mjs";
 import { MEETING_FROM_START } from "../route.mjs";
-import { candidateFields } from "./candidates.mjs";
 import { Deadline } from "./deadline.mjs";
+import { majorityField, optionFields } from "./fields.mjs";
 import { obstacleIn } from "./obstacle.mjs";
 import { proposedTitle, startFrom, startingPointOf } from "./starting-points.mjs";
 
@@ -26,6 +25,8 @@ import { proposedTitle, startFrom, startingPointOf } from "./starting-points.mjs
 const ICONS = {
   motion: "M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18zM8 12.500l2.800 2.800L16 9.500",
   people: "M12 11.500a4 4 0 1 0 0-8 4 4 0 0 0 0 8zM4.500 20.500c.600-4 3.500-6 7.500-6s6.900 2 7.500 6",
+  things: "M12 3v3M12 13v8M9 21h6M5 6h12l3.500 3.500L17 13H5z",
+  lists: "M3 4h7.500v16H3zM13.500 4H21v16h-7.500zM6 9h1.500M6 13h1.500M16.500 9H18M16.500 13H18",
   annual: "M4 5.500h16v15H4zM4 10h16M8.500 3v4M15.500 3v4M8 14h8M8 17h5",
   meeting: "M3 4h18v12H3zM12 16v4.500M8 20.500h8M8 12.500v-2M12 12.500v-5M16 12.500V9",
 };
@@ -33,8 +34,14 @@ const ICONS = {
 /** @param {keyof typeof ICONS} name */
 const pictogram = (name) => html`<svg viewBox="0 0 24 24" aria-hidden="true">${svg`<path d=${ICONS[name]} />`}</svg>`;
 
+/** @param {keyof typeof ICONS} name */
+const tileFace = (name) =>
+  html`${pictogram(name)}<span><strong>${t(`simple.start.${name}`)}</strong> <small>${t(`simple.start.${name}.about`)}</small></span>`;
+
 export class Screen {
   isAlone = true;
+  /** What is asked below each kind of question. @type {Record<string, (form: ContestForm) => unknown>} */
+  #fields = { motion: majorityField, people: optionFields, things: optionFields, lists: () => nothing };
 
   /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk) {
@@ -45,8 +52,26 @@ export class Screen {
     if (this.#isEmpty) desk.draft.contests = [newMotion()];
   }
 
-  load() {
+  async load() {
     if (api.user) this.lastList.load();
+    await this.#loadListFields();
+  }
+
+  async #loadListFields() {
+    if (this.desk.draft.contests.some(hasLists))
+      this.#fields.lists = (await import("./party-lists.mjs")).partyListFields;
+  }
+
+  /** @param {import("./starting-points.mjs").StartingPoint} point */
+  async #startFrom(point) {
+    const { desk } = this;
+    this.#change(() => Object.assign(desk.draft, startFrom(desk.draft, point)));
+    await this.#loadListFields().catch(desk.report);
+    desk.page.update();
+  }
+
+  get #takesNominations() {
+    return this.desk.draft.contests.some(({ nominations }) => nominations);
   }
 
   /** "The same people as last time" for an empty list, and "Add me" for one that lacks the organiser. */
@@ -69,7 +94,7 @@ export class Screen {
   view() {
     const { desk } = this;
     if (this.list.isTableOpen) return this.list.table();
-    const obstacle = obstacleIn(this.list.voters);
+    const obstacle = this.#takesNominations ? "nominations" : obstacleIn(this.list.voters);
     const voters = { label: t("simple.voters"), hint: t("simple.voters.hint"), error: desk.errorAt("roll") };
     return html`<div class="simple">
       <h1>${t("simple")}</h1>
@@ -94,12 +119,12 @@ export class Screen {
     /** @param {import("./starting-points.mjs").StartingPoint} point */
     const tile = (point) => html`<label class="tile">
       <input type="radio" name="start" value=${point} .checked=${startingPointOf(draft) === point}
-        @change=${() => this.#change(() => Object.assign(draft, startFrom(draft, point)))} />
-      ${pictogram(point)}<span>${t(`simple.start.${point}`)}</span>
+        @change=${() => this.#startFrom(point)} />
+      ${tileFace(point)}
     </label>`;
-    return html`<fieldset class="starting-points"><legend class="unseen">${t("simple.start")}</legend>
-      ${tile("motion")} ${tile("people")} ${tile("annual")}
-      <a class="tile" href=${MEETING_FROM_START}>${pictogram("meeting")}<span>${t("simple.start.meeting")}</span></a>
+    return html`<fieldset class="starting-points"><legend>${t("kind")}</legend>
+      ${tile("motion")} ${tile("people")} ${tile("things")} ${tile("lists")} ${tile("annual")}
+      <a class="tile" href=${MEETING_FROM_START}>${tileFace("meeting")}</a>
     </fieldset>`;
   }
 
@@ -130,9 +155,9 @@ export class Screen {
     const { contests } = this.desk.draft;
     const isSingle = contests.length === 1;
     const form = new ContestForm(this.desk, contest, number, (apply) => this.#change(apply));
-    const kind = traitsOf(contest.method).isMotion ? "motion" : "people";
+    const kind = subjectOf(contest);
     const text = isSingle
-      ? textField(form, t("simple.question"), t(`simple.question.${kind}`))
+      ? textField(form, t("simple.question"), kind === "motion" ? "" : t(`simple.question.${kind}`))
       : textField(form, t("questions.number", { number: number + 1 }));
     const removeQuestion = () => {
       Object.assign(this.desk.draft, { isAnnual: true });
@@ -140,7 +165,7 @@ export class Screen {
     };
     const remove = linkButton(icon("close"), removeQuestion, { name: t("simple.remove", { number: number + 1 }) });
     return html`<div class="asked">${text}${isSingle ? nothing : remove}</div>
-      ${kind === "people" ? candidateFields(form) : nothing}`;
+      ${this.#fields[kind](form)}`;
   }
 
   /** The title follows the questions, unless somebody has typed one. @param {() => unknown} apply */
@@ -161,8 +186,10 @@ export class Screen {
   #review() {
     const { desk, list } = this;
     const { contests, title } = desk.draft;
+    const withoutSeats = contests.findIndex((contest) => hasLists(contest) && seatsOf(contest) === 1);
     const fault = [
       firstFault(contests),
+      withoutSeats >= 0 && { field: `seats-${withoutSeats}`, text: t("simple.seats.missing") },
       !title.trim() && { field: "title", text: t("about.title.missing") },
       list.isEmpty && { field: "roll", text: t("simple.voters.missing") },
       this.deadline.fault,
@@ -178,6 +205,6 @@ export class Screen {
       contest.text = contest.text.replace(/^\s*¿?(.*\S)\s*[?？؟]\s*$/, "$1");
       desk.typed();
     }
-    desk.go("review");
+    desk.go(this.#takesNominations ? "summary" : "review");
   }
 }

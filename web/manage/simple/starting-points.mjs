@@ -1,15 +1,14 @@
 // @ts-check
 // What a simple vote can start from, and the title that it gets without anybody typing one.
 
-import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { isBegun, newElection, newMotion } from "../contests/contest.mjs";
+import { isBegun, newElection, newMotion, ofKind, subjectOf, withNominations } from "../contests/contest.mjs";
 
 /**
- * @import { Contest } from "../contests/contest.mjs"
- * @typedef {"motion" | "people" | "annual"} StartingPoint
- * @typedef {{title: string, contests: Contest[], aside?: Partial<Record<StartingPoint, Contest[]>>,
- *   isAnnual?: boolean}} Draft `aside`: what was typed under the other starting points. `isAnnual`: it stays an
+ * @import { Contest, Subject } from "../contests/contest.mjs"
+ * @typedef {Subject | "annual"} StartingPoint
+ * @typedef {{title: string, contests: Contest[], aside?: {single?: Contest[], annual?: Contest[]},
+ *   isAnnual?: boolean}} Draft `aside`: the questions that are not shown at present. `isAnnual`: it stays an
  *   annual vote, even with only one question left.
  */
 
@@ -18,31 +17,30 @@ const MAX_TITLE = 200;
 /** @param {Draft} draft @returns {StartingPoint} */
 export function startingPointOf({ contests, isAnnual }) {
   if (isAnnual || contests.length > 1) return "annual";
-  return traitsOf(contests[0].method).isMotion ? "motion" : "people";
+  return subjectOf(contests[0]);
 }
 
 /** The change to a draft that chooses another starting point. It loses nothing that was typed. @param {Draft} draft @param {StartingPoint} point */
 export function startFrom(draft, point) {
-  const before = startingPointOf(draft);
-  const typed = before === "annual" ? [] : draft.contests.filter(isBegun);
-  const fresh = {
-    motion: () => [newMotion(typed[0]?.text)],
-    people: () => [newElection(typed[0]?.text)],
-    annual: () => [
-      ...structuredClone(typed),
-      newMotion(t("simple.annual.accounts")),
-      newMotion(t("simple.annual.discharge")),
-      newElection(t("simple.annual.chair")),
-    ],
-  };
-  const earlier = draft.aside?.[point];
-  const contests = earlier?.some(isBegun) ? earlier : fresh[point]();
-  return {
-    contests,
-    isAnnual: point === "annual",
-    aside: { ...draft.aside, [before]: draft.contests, [point]: undefined },
-  };
+  const aside = { ...draft.aside, [startingPointOf(draft) === "annual" ? "annual" : "single"]: draft.contests };
+  const { single = [newMotion()], annual } = aside;
+  if (point === "annual") {
+    const contests = annual?.some(isBegun) ? annual : annualQuestions(single);
+    return { contests, isAnnual: true, aside: { single } };
+  }
+  const [current] = single;
+  const endsNominations = (current.nominations || current.aside?.nominations) && ["things", "lists"].includes(point);
+  const contest = endsNominations ? withNominations(ofKind(current, "people"), false) : current;
+  return { contests: [ofKind(contest, point)], isAnnual: false, aside: { annual } };
 }
+
+/** Proposes the usual business after what was typed. @param {Contest[]} contests */
+const annualQuestions = (contests) => [
+  ...structuredClone(contests.filter(isBegun)),
+  newMotion(t("simple.annual.accounts")),
+  newMotion(t("simple.annual.discharge")),
+  newElection(t("simple.annual.chair")),
+];
 
 /** A question's text, cut to the length of a title as the nodes do it. @param {{text: string}} question */
 export function titleOf({ text }) {

@@ -1,0 +1,145 @@
+"""The first form asks what is decided, and leads to each kind of vote."""
+
+import pytest
+from playwright.async_api import expect
+
+from tests.stories.console import add_rule, changing, election_on, move, question, save
+from tests.stories.people import look, press, says
+from tests.support.drafting import Committee, contest
+from tests.support.page_modules import run_in_page
+from tests.web.console import signed_in
+from tests.web.test_list_editor import PASTE
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+FORM = """
+    const { hasUnsortedNames, newMotion, withNominations } = await import("./web/manage/contests/contest.mjs");
+    const { tidyContest } = await import("./web/manage/contests/tidy.mjs");
+    const { startFrom } = await import("./web/manage/simple/starting-points.mjs");
+    const draft = { contests: [newMotion("Which?")] };
+    const choose = (...points) =>
+      points.map((point) => Object.assign(draft, startFrom(draft, point)).contests[0]).at(-1);
+"""
+
+
+async def questions_on(page, town):
+    return (await town.organiser_account.api.ask("GET", f"/api/elections/{election_on(page)}")).json()["questions"]
+
+
+def test_a_name_survives_every_other_kind_and_joins_no_list_unasked():
+    script = """choose("lists", "people").candidates[0].name = "Ada";
+        answer(hasUnsortedNames(choose("lists")));
+        const { text, method, rules, candidates } = tidyContest(choose("things", "motion", "annual", "people"));
+        answer([text, method, rules, candidates.map(({ name }) => name)]);"""
+    assert run_in_page(FORM + script, "contests") == [True, ["Which?", "plurality", {"ties": "decide"}, ["Ada"]]]
+
+
+def test_lists_end_the_nominations_and_have_a_line_each():
+    script = """draft.contests = [withNominations(choose("people"), true)];
+        const { nominations, candidates, rules } = choose("motion", "lists");
+        answer([nominations, candidates.length, rules.lists.flatMap((list) => list.candidates).length]);"""
+    assert run_in_page(FORM + script, "contests") == [[None, 2, 2]]
+
+
+async def test_places_are_pasted_over_a_name_and_ranked_as_things(console):
+    places = ["Snowdonia", "Dartmoor", "Skye", "The Lakes"]
+    async with console.at("new/start") as sue:
+        page = sue.page
+        await page.get_by_role("radio", name="Places").check()
+        await page.fill("#text-0", "Where shall we walk?")
+        await page.fill("#option-0-0", "Wales")
+        await page.locator("#option-0-0").select_text()
+        await page.locator("#option-0-0").evaluate(PASTE, "\n".join(places))
+        await page.select_option("#way-0", label="They put them in order")
+        await page.fill("#roll", "ann@walk.example")
+        await look(page, "things")
+        await press(page, "Review")
+        await press(page, "Send 1 invitation")
+        await page.wait_for_url("**/sent")
+        [ranking] = await questions_on(page, console.town)
+    assert (ranking["method"], ranking["options"], ranking["rules"]) == ("irv", places, {"things": True})
+
+
+@pytest.mark.extended
+async def test_names_typed_as_candidates_become_closed_lists_in_french(pages):
+    lists = {"Avenir": ["Inès", "Jean"], "Ensemble": ["Léa", "Marc"], "Union": ["Noé", "Zoé"]}
+    async with pages.at("/manage/#new/start", script=signed_in(pages.town.organiser_account), locale="fr") as page:
+        await page.check("[value=people]")
+        await page.fill("#text-0", "Conseil du personnel")
+        await page.locator("#option-0-0").evaluate(PASTE, "\n".join(lists))
+        await page.get_by_role("radio", name="Scrutin de liste").check()
+        await says(page, "Avenir, Ensemble, Union")
+        await look(page, "names")
+        await press(page, "Des listes")
+        await page.reload()
+        for place, names in enumerate(lists.values()):
+            await page.locator(".list-card").nth(place).locator("td input").evaluate(PASTE, "\n".join(names))
+        await page.check("[value=dhondt]")
+        await page.check("[value=vacant]")
+        await page.fill("#roll", "anne@conseil.example")
+        await page.click(".simple button.main[type=submit]")
+        await expect(page.locator("#seats-0")).to_be_focused()
+        await page.select_option("#seats-0", "5")
+        await look(page, "lists")
+        await page.click(".simple button.main[type=submit]")
+        await page.click(".review [type=submit]")
+        await page.wait_for_url("**/sent")
+        [council] = await questions_on(page, pages.town)
+    rules = council["rules"]
+    assert (council["method"], rules["seats"], rules["formula"]) == ("closed_list", 5, "dhondt")
+    assert {party["name"]: party["candidates"] for party in rules["lists"]} == lists
+
+
+@pytest.mark.extended
+async def test_a_motion_keeps_its_majority_and_voters_when_the_readers_change(console):
+    async with console.at("new/start") as sue:
+        page = sue.page
+        await page.fill("#text-0", "Shall we change the statutes?")
+        await page.get_by_label("Majority").select_option(label="Two thirds")
+        await page.fill("#roll", "ann@statutes.example")
+        await look(page, "motion")
+        await press(page, "Review")
+        await page.get_by_role("link", name="Readers").click()
+        await page.select_option("#audience", "listed")
+        await look(page, "audience")
+        await save(page)
+        await says(page, "1 voter", "Everybody, on the front page")
+        await look(page, "readers")
+        [motion] = await questions_on(page, console.town)
+    assert motion["rules"] == {"needs": ">=2/3"}
+
+
+@pytest.mark.extended
+async def test_nominations_lead_to_the_call(console):
+    async with console.at("new/start") as sue:
+        page = sue.page
+        await page.check("[value=people]")
+        await page.fill("#text-0", "Chair")
+        await page.get_by_label("Members nominate the candidates").check()
+        await page.fill("#roll", "ann@call.example")
+        await look(page, "nominating")
+        await press(page, "Go on")
+        await expect(page.locator(".summary > div:has(.tag) dt")).to_have_text(["Nominations"])
+
+
+@pytest.mark.extended
+async def test_a_quorum_is_typed_once_and_rare_methods_are_folded(console):
+    committee = await Committee.of(console.town)
+    vote = await committee.draft(contests=[contest("Chair", "Ada", "Bo"), contest("Clerk", "Cy", "Di")])
+    async with console.at(f"{vote.id}/questions") as sue:
+        page = sue.page
+        async with changing(question(page, 0), "Method"):
+            await expect(page.locator("[name=way-0]:visible")).to_have_count(3)
+            await look(page, "methods")
+            await page.get_by_text("Other methods").click()
+            await page.check("[value=schulze]")
+        async with changing(question(page, 0), "Candidates"):
+            await look(page, "candidates")
+        await add_rule(question(page, 0), "Quorum")
+        await page.fill("#quorum-0", "50%")
+        await look(page, "quorum")
+        await press(page, "Use it for all questions")
+        await move(page, 2, "Buy a boat?")
+        await save(page)
+    questions = (await vote.get())["questions"]
+    assert (questions[0]["method"], [one["rules"]["quorum"] for one in questions]) == ("schulze", 3 * ["1/2"])
