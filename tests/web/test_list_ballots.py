@@ -122,10 +122,10 @@ async def test_a_voter_finds_the_last_of_a_thousand_candidates_and_keeps_her_oth
 
 def test_a_search_needs_only_the_letters_of_a_plain_keyboard():
     script = """const { matchesOn } = await import("./web/vote/list-search.mjs");
-        const question = { options: ["Jo Strauß", "Ece I\u015f\u0131k", "Łucja Wójcik"] };
-        for (const word of ["STRAUSS", "ISIK", "LUCJA"])
-          answer(matchesOn({ question }, { name: "Red", people: [0, 1, 2] }, [word]));"""
-    assert run_in_page(script, "vote") == [[0], [1], [2]]
+        const question = { options: ["Jo Strauß", "Ece I\u015f\u0131k", "Łucja Wójcik", "Al Müller", "Bo Moeller"] };
+        for (const word of ["STRAUSS", "ISIK", "LUCJA", "MUELLER", "MULLER", "MÖLLER"])
+          answer(matchesOn({ question }, { name: "Red", people: [0, 1, 2, 3, 4] }, [word]));"""
+    assert run_in_page(script, "vote") == [[0], [1], [2], [3], [3], [4]]
 
 
 async def test_totals_on_paper_may_exceed_the_number_of_papers(town, console):

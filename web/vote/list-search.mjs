@@ -14,6 +14,12 @@ const { compare } = new Intl.Collator("en", { sensitivity: "base" });
 /** Writes a text in capitals, where "ß" is "SS" and the dotless "ı" is "I". @param {string} text */
 const capitals = (text) => text.toUpperCase().normalize();
 
+/** @type {Record<string, string>} */
+const DIGRAPHS = { Ä: "AE", Ö: "OE", Ü: "UE", Æ: "AE", Ø: "OE", Œ: "OE", Å: "AA" };
+
+/** Spells capitals out as on a plain keyboard, where "MÜLLER" is "MUELLER". @param {string} text */
+const spelledOut = (text) => text.replace(/[À-Œ]/g, (letter) => DIGRAPHS[letter] ?? letter);
+
 /** Tells whether the text has the word, whatever its case and accents. @param {string} text @param {string} word */
 function contains(text, word) {
   for (let end = word.length; end <= text.length; end++)
@@ -34,7 +40,7 @@ export function searchWords(asked) {
 export function matchesOn({ question }, { name, people }, words) {
   return people.filter((person) => {
     const text = capitals(`${question.options[person]} ${name}`);
-    return words.every((word) => contains(text, word));
+    return words.every((word) => contains(text, word) || spelledOut(text).includes(spelledOut(word)));
   });
 }
 
