@@ -64,6 +64,19 @@ def test_the_table_proposes_names_with_digits_and_no_empty_column():
         assert (labels(result), result["isClean"]) == ([f"Ida Ek 2nd {A}", f"Jo Ott {B}"], False)
 
 
+def test_the_table_proposes_no_empty_column_of_addresses_or_weights():
+    texts = [
+        f"Name,Email,Contact\nIda Ek,,{A}\nJo Ott,,{B}",
+        with_column("Votes", "", ""),
+        "Name,Email\nIda Ek,\nJo Ott,",
+    ]
+    elsewhere, unweighted, nowhere = check_all(*((text, {}) for text in texts))
+    assert labels(elsewhere) == labels(unweighted) == [f"Ida Ek {A}", f"Jo Ott {B}"]
+    assert elsewhere["isSettled"] and not unweighted["isClean"]
+    assert "weight" not in unweighted["uses"] and "email" not in nowhere["uses"]
+    assert labels(nowhere) == ["Ida Ek", "Jo Ott"]
+
+
 def test_a_line_with_one_address_below_a_table_is_a_voter():
     [result] = check(f"Name;Email\nIda Ek;{A}\nJo Ott {B} 020 7946 0018")
     assert labels(result) == [f"Ida Ek {A}", f"Jo Ott {B}"]

@@ -23,7 +23,7 @@ import { NOT_IN_GOOD_STANDING, valueKey } from "./marks.mjs";
  * @property {Uses} uses
  * @property {Roles} roles
  * @property {ColumnDoubt[]} doubts
- * @property {boolean} isGuessed A heading that the reader does not know was given a use.
+ * @property {boolean} isGuessed A heading that the reader does not know was given a use, or one for weights was not.
  */
 
 export const USES = /** @type {const} */ (["name", "email", "number", "group", "weight", "eligible", "none"]);
@@ -33,8 +33,7 @@ const USE_OF_ROLE = { first_name: "name", infix: "name", other_name: "name", uni
 const NO_NAMES = ["group", "status", "standing", "eligible", "ineligible"];
 /** Digits may follow a second word, as in "Ann Lee, Flat 2". "Flat 2" alone is no name. */
 const NAME = /^[\p{Lu}\p{Lo}](?:[^@\d]{1,100}|[^@\d]{1,50}[ (]\p{L}{2}[^@]{1,50})$/u;
-/** An empty column of addresses or weights keeps its use, so that the table shows what is missing. */
-const ROLES_WITH_CONTENT = /** @type {const} */ (["name", "first_name", "infix", "number", "group", "unit"]);
+const ROLES_WITH_CONTENT = /** @type {const} */ (["name", "first_name", "infix", "number", "group", "unit", "email"]);
 const SAMPLE_ROWS = 1000;
 const PAID = new RegExp(STANDING.paid, "iu");
 const LONGEST_ABBREVIATION = 3;
@@ -42,6 +41,16 @@ const MAX_STATES = 12;
 
 /** @param {string} role */
 const useOf = (role) => USE_OF_ROLE[role] ?? /** @type {Use} */ (role);
+
+/** @param {Column} column */
+const lacksWeights = ({ heading, example }) => !example && means(heading, "weight");
+
+/** Leaves out the empty columns that would compete with the real weights or addresses. @param {Grid} grid */
+function usableColumns({ columns, listing }) {
+  const hasAddresses = listing.rows.some(hasAt);
+  const isOutdone = (/** @type {Column} */ { heading, example }) => hasAddresses && !example && means(heading, "email");
+  return columns.filter((column) => !lacksWeights(column) && !isOutdone(column));
+}
 
 /** @param {Grid} grid @param {string[]} groups Those that the questions or the roll have. @returns {Proposal} */
 export function propose(grid, groups) {
@@ -65,14 +74,15 @@ export function propose(grid, groups) {
   for (const [role, column] of Object.entries(roles)) if (column) uses[column.number] = useOf(role);
   if (names) uses[names.number] = "name";
   if (numbers) uses[numbers.number] = "number";
-  return { uses, roles, doubts, isGuessed: Boolean(names || numbers) };
+  return { uses, roles, doubts, isGuessed: Boolean(names || numbers) || grid.columns.some(lacksWeights) };
 }
 
 /** @param {Grid} grid @returns {{roles: Roles, doubts: ColumnDoubt[]}} */
 const recipientRoles = ({ columns }) => ({ roles: { email: columns.at(-1), name: columns.at(-2) }, doubts: [] });
 
 /** Asks the reader again after each of its doubts, so that all of them are known at once. @param {Grid} grid @param {string[]} groups */
-function readerRoles({ listing, columns }, groups) {
+function readerRoles(grid, groups) {
+  const columns = usableColumns(grid);
   /** @type {Chosen} */
   const chosen = { groups };
   /** @type {ColumnDoubt[]} */
@@ -83,7 +93,7 @@ function readerRoles({ listing, columns }, groups) {
     try {
       // A column that may have the addresses or the numbers is nothing else meanwhile.
       const freeColumns = columns.filter((column) => !doubts.some((doubt) => doubt.columns.includes(column)));
-      assign(roles, listing, freeColumns, chosen);
+      assign(roles, grid.listing, freeColumns, chosen);
       return { roles, doubts };
     } catch (error) {
       if (!(error instanceof Unclear)) throw error;
