@@ -62,7 +62,7 @@ async def test_the_allotments_need_one_upload_and_keep_their_answers_over_a_relo
         await leave_table(page)
         await look(page, "list-in-the-form")
         await page.click(".simple [type=submit]")
-        await press(page, "Put 40 voters on the roll")
+        await says(page, "The roll: 40 voters")
         await press(page, "Let them vote on paper")
         await says(page, "They can vote on paper.")
         await look(page, "list-stored")

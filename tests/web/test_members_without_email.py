@@ -90,7 +90,6 @@ async def test_the_short_form_can_keep_such_a_member(console):
         await look(page, "no-address-short")
         await leave_table(page)
         await press(page, "Go on")
-        await press(page, "Put 2 voters on the roll")
         await expect(page.locator("#codeless")).to_contain_text("Fred Gull")
         await look(page, "no-address-voters")
 

@@ -136,7 +136,6 @@ async def test_a_list_with_weights_and_a_meeting_take_over_what_was_typed(club: 
 
         async def add_the_voters() -> str:
             await expect(page.locator("h1")).to_have_text("Who may vote?")
-            await press(page, "Put 2 voters on the roll")
             await expect(page.locator("main")).to_contain_text("The roll: 2 voters")
             return page.url.partition("#")[2].partition("/")[0]
 

@@ -5,6 +5,7 @@ import { button, notice, progress } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
+import { isCarried } from "../draft/keep.mjs";
 import { LastList } from "./last-list.mjs";
 import { ListField } from "./list-field.mjs";
 import { RollComparison } from "./roll-comparison.mjs";
@@ -59,6 +60,16 @@ export class ListUpload {
     document.getElementById("roll")?.focus();
   }
 
+  /** Stores the short form's list if its table was confirmed there. One without addresses may be meant for codes alone. */
+  async sendCarried() {
+    const { list } = this;
+    const { id, way, roll_size: size } = this.desk.election;
+    const isReady = list.kept.isConfirmed && !list.needsLook && list.result.counts.byMail > 0;
+    if (isCarried(id) && isReady && way === "mail" && !size) await this.#sendAll();
+  }
+
+  #sendAll = () => this.#send({ add: this.list.voters, change: [], remove: [] });
+
   /** An empty roll needs no comparison, so its list is sent straight from the table. */
   table() {
     const { desk, list } = this;
@@ -68,7 +79,7 @@ export class ListUpload {
         note: list.kept.refusal ? html`<p>${t("list.stored.count", { count: size })}</p>` : nothing,
       });
     const label = t("voters.send", { count: list.voters.length });
-    return list.table({ label, onContinue: () => this.#send({ add: list.voters, change: [], remove: [] }) });
+    return list.table({ label, onContinue: this.#sendAll });
   }
 
   view() {

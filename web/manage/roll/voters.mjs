@@ -50,8 +50,9 @@ export class Screen extends Component {
     this.#roundSecrecy = await readRoundSecrecy(desk.election);
   };
 
-  /** The summary links to the setting for paper ballots, which stands below the roll. */
   onShown() {
+    this.upload.sendCarried();
+    // The summary links to the setting for paper ballots, which stands below the roll.
     if (readRoute(location.hash).part !== "on-paper") return;
     /** @type {HTMLElement | null} */ (document.querySelector("#on-paper input"))?.focus();
   }
