@@ -14,7 +14,14 @@ from ..reports.statements import statements_of, subjects_of
 from ..reports.statements.count import count_title, counts_shares
 from ..reports.statements.doubts import unconfirmed_statement
 from ..reports.statements.lists import all_votes, by_votes, list_percent
-from ..reports.statements.model import ResultStatement, headline, only, with_inline_headings, without, without_repeats
+from ..reports.statements.model import (
+    ResultStatement,
+    headline,
+    only,
+    with_inline_headings,
+    with_inline_reasons,
+    without,
+)
 from ..reports.statements.names import shortened, totals_are_shares
 from ..reports.statements.rounds import turnout_statement
 from ..reports.wording import lines_of
@@ -79,7 +86,7 @@ def question_lines(record: ResultRecord, number: int) -> Iterator[str]:
 
 
 def _details(statements: list[ResultStatement]) -> list[ResultStatement]:
-    return without_repeats(without(statements, "verdict", "lead", "votes", "paper", "turnout"))
+    return with_inline_reasons(without(statements, "verdict", "lead", "votes", "paper", "turnout"))
 
 
 def _lines(statements: list[ResultStatement]) -> list[str]:

@@ -244,7 +244,11 @@ class VoteWriter:
         """Returns what follows the verdict, without a mere mention of a lot or ruling that is told in full."""
         _, *reasons = only(statements_of(vote.results, number), "decision", "next")
         has_ruling_beside = self._is_told_once(vote, number) and any(self.rulings(vote, number))
-        is_told = {"decision.by_lot": bool(count.decisive_lots), "decision.by_ruling": has_ruling_beside}
+        is_told = {
+            "decision.by_lot": bool(count.decisive_lots),
+            "decision.by_ruling": has_ruling_beside,
+            "decision.passed.resigned": True,  # Its ruling says so, with the time.
+        }
         return [reason for reason in reasons if not is_told.get(reason.key)]
 
     def rulings(self, vote: VoteRecord, number: int) -> Iterator[Block]:

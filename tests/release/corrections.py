@@ -53,6 +53,13 @@ def loses_only_paper_remarks(difference):
     )
 
 
+def states_only_the_reason(difference):
+    """Tells whether the field belongs to a statement that gives the reason for a departure."""
+    subject, place = map(int, difference.field.split(".")[2:4])
+    statement = difference.answer["body"]["statements"][subject][place]
+    return statement["key"] == "ruling.reason" and "By letter." in statement["text"]
+
+
 MOMENT = r"\d+ \w+ \d+, <time> UTC"
 INVITATION = {
     "vote in: (.*)</p>": r"vote on “\1”.</p>",
@@ -448,6 +455,12 @@ CORRECTIONS = [
             r"body\.body\.\d+\.text": reworded({"The organiser reopened the draft": "The vote went back to a draft"}),
             r"minutes\.wording": any_text(f"{MOMENT}: The vote went back to a draft before voting began"),
         },
+    ),
+    Correction(
+        "0.6.0 0.7.0",
+        "A departure was stated a second time with its reason. That statement now has only the reason.",
+        "/elections/{}/(results|rulings)",
+        {r"body\.statements\.\d+\.\d+\.(key|text|more|values\.(names|chosen))": states_only_the_reason},
     ),
 ]
 

@@ -141,6 +141,12 @@ async def test_there_is_one_next_step_and_the_menu_has_the_rest(town, console):
         async with page.expect_download() as saved:
             await page.get_by_role("button", name="SVG").click()
         assert "Carried." in (await (await saved.value).path()).read_text()
+        async with page.expect_download() as saved:
+            await page.get_by_role("button", name="PNG").click()
+        picture = await saved.value
+        assert picture.suggested_filename.endswith(".png") and (await picture.path()).read_bytes().startswith(
+            b"\x89PNG"
+        )
         await close_dialog(page)
         await result_action(page, "Tell the voters")
         await page.click("dialog[open] button.main")

@@ -133,7 +133,7 @@ function result(election, elections) {
   const record = tally && recordOf(election, elections);
   return html`
   ${tally && title === questions[0].text ? nothing : html`<h3>${asWritten(title)}</h3>`}
-  ${tally ? storiesOf(record).map((story) => questionResult(story, { title, brief: true })) : nothing}
+  ${tally ? storiesOf(record).map((story) => questionResult(story, { brief: true })) : nothing}
   ${tally ? earlierRulesNotice({ ...audited, questions }) : nothing}
   ${tally ? unopposedView(record, t("check.unopposed")) : nothing}
   ${tally ? proofs(traitsOf({ scheme }).trust, trustees, audited) : nothing}

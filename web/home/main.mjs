@@ -112,7 +112,7 @@ function example() {
     <aside class="example" aria-label=${t("home.example")}>
       <p class="soft small">${asWritten(results.title)}</p>
       ${id === state.local?.sample ? html`<p class="small sample">${t("home.sample")}</p>` : nothing}
-      ${questionResult(storiesOf(results)[0], { title: results.title, brief: true })}
+      ${questionResult(storiesOf(results)[0], { brief: true })}
       <p><a href="/e/#${id}">${t("home.example.more")}</a> · <a href="/check/#${id}">${t("home.example.check")}</a></p>
     </aside>
   `;

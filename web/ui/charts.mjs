@@ -8,13 +8,12 @@ import { only, without } from "../lib/statements/model.mjs";
 import { forUnit, tamed, totalsAreShares } from "../lib/statements/names.mjs";
 import { votesPicture } from "./charts/bars.mjs";
 import { resultCard, storiesOf, verdictOf } from "./charts/card.mjs";
-import { resultImage, savePicture } from "./charts/image.mjs";
 import { claimsTable, peopleTables } from "./charts/lists.mjs";
 import { stageCaption } from "./charts/stages.mjs";
 import { contestedRounds, idle } from "./charts/story.mjs";
 import { textOf, viewOf } from "./charts/wording.mjs";
 import { figure, perCent } from "./charts/words.mjs";
-import { asWritten, button, notice, table } from "./components.mjs";
+import { asWritten, notice, table } from "./components.mjs";
 import { t } from "./i18n.mjs";
 import { html, nothing } from "./vendor/lit-html.js";
 
@@ -48,7 +47,7 @@ export function resultView(results, { servers } = {}) {
   if (!results.tally) return nothing;
   const [kind, text] = certainty(results, servers);
   const stories = storiesOf(results);
-  const cards = stories.map((story) => questionResult(story, { title: results.title }));
+  const cards = stories.map((story) => questionResult(story));
   const paper = paperStatements(results).map((statement) => html`<p class="soft">${viewOf(statement)}</p>`);
   const status = [notice({ kind: /** @type {"good"} */ (kind), text }), paper];
   if (stories.length === 1 && !results.unopposed?.length) return html`${status}${cards}`;
@@ -107,18 +106,12 @@ export function ballotNotices(stories) {
 /**
  * The result of one question: the verdict, the picture, each round, all figures.
  * @param {import("./charts/story.mjs").Story} story
- * @param {{title: string, brief?: boolean}} options The election's title, for the picture to share; `brief`: nothing but
- *   the verdict and the picture.
+ * @param {{brief?: boolean}} [options] `brief`: nothing but the verdict and the picture.
  */
-export function questionResult(story, { title, brief = false }) {
-  const note = t("site");
+export function questionResult(story, { brief = false } = {}) {
   if (brief) return resultCard(story);
-  const save = (format, label, kind) =>
-    button(t(label), { kind, onClick: () => savePicture(resultImage({ title, story, note }), title, format) });
-  const picture = html`<div class="actions no-print">${save("png", "charts.save", "plain")}</div>`;
-  const figures = html`<details class="figures"><summary>${t("charts.figures")}</summary>${allFigures(story)}
-    ${save("svg", "charts.save.svg", "quiet")}</details>`;
-  return resultCard(story, [roundsOf(story), figures, picture]);
+  const figures = html`<details class="figures"><summary>${t("charts.figures")}</summary>${allFigures(story)}</details>`;
+  return resultCard(story, [roundsOf(story), figures]);
 }
 
 /** Draws links to the rounds of voting, and the stages of the last count. @param {import("./charts/story.mjs").Story} story */

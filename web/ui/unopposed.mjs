@@ -29,7 +29,7 @@ export function unopposedView({ unopposed = [], vacancies = [], rulings = [], qu
     positions[at] = { position, names: positions[at]?.names ?? [], decision: { open_seats: seats, seat_names } };
   /** @param {number} at */
   const ruled = (at) =>
-    rulingStatements(rulings, questions.length + at).map(
+    rulingStatements(rulings, questions.length + at, positions[at].decision).map(
       (ruling) => html`<br /><span class="soft">${viewOf(ruling)}</span>`,
     );
   const lines = positions.map(

@@ -49,7 +49,10 @@ def subjects_of(record: ResultRecord) -> Iterator[tuple[str, list[ResultStatemen
     for number, question in enumerate(record.questions):
         yield question.text, statements_of(record, number)
     for number, position in enumerate(record.unopposed, len(record.questions)):
-        statements = [unopposed_statement(position.decision), *ruling_statements(record.rulings, number)]
+        statements = [
+            unopposed_statement(position.decision),
+            *ruling_statements(record.rulings, number, position.decision),
+        ]
         yield position.position, annulment(record.annulled) if record.annulled else statements
 
 
@@ -75,7 +78,7 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
     yield from amendment_statements(record, number)
     rulings = (between_lists(question, ruling) for ruling in record.rulings)
     rounds = [count.question for count in counts]
-    for statement in (*explanations(question, decision, rounds), *ruling_statements(rulings, number)):
+    for statement in (*explanations(question, decision, rounds), *ruling_statements(rulings, number, decision)):
         yield as_withdrawal(record, number, statement)
     yield from doubt_statements(record, number)
     yield from round_statements(record, number)

@@ -231,10 +231,15 @@ def next_steps(last: DecidingCount, decision: Decision, vacant: int = 0) -> Iter
         yield state("reason", "next", phrase("decision.next.vacant"))
 
 
-def ruling_statements(rulings: Iterable[RulingView], number: int) -> Iterator[ResultStatement]:
-    """The rulings on a question that add something to what its decision says."""
+def ruling_statements(rulings: Iterable[RulingView], number: int, decision: Decision) -> Iterator[ResultStatement]:
+    """States what the rulings on a question add to its decision. Of a departure that it tells, that is the reason."""
+    departures = {(str(candidate.reason), candidate.name) for candidate in decision.passed_over}
     for ruling in rulings:
-        if ruling.question == number and (ruling.kind == "tie" or ruling.reason or ruling.taken_back):
+        if ruling.question != number or not (ruling.kind == "tie" or ruling.reason or ruling.taken_back):
+            continue
+        if not ruling.taken_back and (ruling.kind, *ruling.candidates) in departures:
+            yield state("reason", "history", phrase("ruling.reason", name=ruling.candidates[0], reason=ruling.reason))
+        else:
             yield ruling_statement(ruling)
 
 

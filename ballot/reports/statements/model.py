@@ -96,16 +96,17 @@ def in_round(number: int, statements: Iterable[ResultStatement]) -> list[ResultS
     return [replace(statement, round=number) for statement in statements]
 
 
-def without_repeats(statements: Iterable[ResultStatement]) -> list[ResultStatement]:
-    """Puts a ruling with its reason in the place of the bare sentence, for a reader who gets both."""
+def with_inline_reasons(statements: Iterable[ResultStatement]) -> list[ResultStatement]:
+    """Joins the reason for each departure to the sentence that tells of it."""
     merged: list[ResultStatement] = []
-    places: dict[tuple[str, str], int] = {}
+    places: dict[str, int] = {}
     for statement in statements:
-        fact = statement.key, str(statement.values.get("name"))
-        if statement.topic == "decision":
-            places[fact] = len(merged)
-        if statement.topic == "history" and fact in places and phrase("ruling.taken_back") not in statement.more:
-            merged[places.pop(fact)] = statement
+        name = str(statement.values.get("name"))
+        if statement.topic == "decision" and statement.key.startswith("decision.passed."):
+            places[name] = len(merged)
+        if statement.key == "ruling.reason" and name in places:
+            reason = Phrase("charts.annulled.reason", statement.values)
+            merged[places[name]] = replace(merged[places[name]], more=[reason])
         else:
             merged.append(statement)
     return merged

@@ -250,13 +250,18 @@ export function* nextSteps(last, decision, vacant = 0) {
 }
 
 /**
- * The rulings on a question that add something to what its decision says.
- * @param {Schemas["RulingView"][]} rulings @param {number} number
+ * States what the rulings on a question add to its decision. Of a departure that it tells, that is the reason.
+ * @param {Schemas["RulingView"][]} rulings @param {number} number @param {Partial<Decision>} [decision]
  */
-export const rulingStatements = (rulings, number) =>
+export const rulingStatements = (rulings, number, decision) =>
   rulings
     .filter((ruling) => ruling.question === number && (ruling.kind === "tie" || ruling.reason || ruling.taken_back))
-    .map(rulingStatement);
+    .map((ruling) => {
+      const [name] = ruling.candidates;
+      const isTold = decision?.passed_over?.some((leaver) => leaver.name === name && leaver.reason === ruling.kind);
+      if (!isTold || ruling.taken_back) return rulingStatement(ruling);
+      return state("reason", "history", phrase("ruling.reason", { name, reason: ruling.reason }));
+    });
 
 /** @param {Schemas["RulingView"]} ruling */
 function rulingStatement({ kind, candidates, chosen, reason, taken_back: takenBack }) {

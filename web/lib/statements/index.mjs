@@ -37,7 +37,7 @@ export const positionsOf = ({ questions, unopposed = [], rulings = [], annulled 
     ...position,
     statements: annulled
       ? annulment(annulled)
-      : [unopposedStatement(position.decision), ...rulingStatements(rulings, questions.length + at)],
+      : [unopposedStatement(position.decision), ...rulingStatements(rulings, questions.length + at, position.decision)],
   }));
 
 /** @param {string} reason */
@@ -62,7 +62,7 @@ function* decided(record, number) {
   yield* amendmentStatements(record, number);
   const rulings = (record.rulings ?? []).map((ruling) => betweenLists(question, ruling));
   const rounds = counts.map((count) => count.question);
-  for (const statement of [...explanations(question, decision, rounds), ...rulingStatements(rulings, number)])
+  for (const statement of [...explanations(question, decision, rounds), ...rulingStatements(rulings, number, decision)])
     yield asWithdrawal(record, number, statement);
   yield* doubtStatements(record, number);
   yield* roundStatements(record, number);

@@ -54,3 +54,18 @@ export function withInlineHeadings(statements) {
     return [{ ...statement, key: "charts.standing", values }];
   });
 }
+
+/** Joins the reason for each departure to the sentence that tells of it. @param {Statement[]} statements */
+export function withInlineReasons(statements) {
+  /** @type {Statement[]} */
+  const merged = [];
+  const places = new Map();
+  for (const statement of statements) {
+    const { topic, key, values } = statement;
+    if (topic === "decision" && key.startsWith("decision.passed.")) places.set(values.name, merged.length);
+    const place = key === "ruling.reason" ? places.get(values.name) : undefined;
+    if (place === undefined) merged.push(statement);
+    else merged[place] = { ...merged[place], more: [phrase("charts.annulled.reason", values)] };
+  }
+  return merged;
+}

@@ -4,7 +4,7 @@ import { listsConditions } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { countsShares, countTitle } from "../../lib/statements/count.mjs";
 import { statementsOf } from "../../lib/statements/index.mjs";
-import { headline, only, without } from "../../lib/statements/model.mjs";
+import { headline, only, withInlineReasons, without } from "../../lib/statements/model.mjs";
 import { candidatesOf, forUnit, percentBeside } from "../../lib/statements/names.mjs";
 import { decidingCounts, decisionOf, furtherCounts, signedCount } from "../../lib/statements/record.mjs";
 import { asWritten, notice } from "../components.mjs";
@@ -93,7 +93,8 @@ export function resultCard(story, more = nothing) {
 }
 
 /** Without what the headline, the picture or the list of rounds says anyway. A ruling with its reason replaces the bare sentence. */
-export function aboutDecision(statements) {
+export function aboutDecision(allStatements) {
+  const statements = withInlineReasons(allStatements);
   const rulings = only(statements, "history").reverse();
   const withReason = (statement) =>
     (statement.topic === "decision" && rulings.find((ruling) => textOf(ruling).startsWith(textOf(statement)))) ||

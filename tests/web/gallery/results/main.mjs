@@ -140,7 +140,7 @@ const view = () => html`
   <h1>Results</h1>
   ${turnoutView({ points, roll: 412 })}
   ${resultView(whole({ status: "tallied", disputed: false, attestations }), { servers: 3 })}
-  ${storiesOf(resultsOf(counted)).map((story) => questionResult(story, { title: "Board 2027" }))}
+  ${storiesOf(resultsOf(counted)).map((story) => questionResult(story))}
 `;
 
 await openPage({ areas: ["charts"], languages: ["en", "de", "fr"], view });
