@@ -34,6 +34,7 @@ Kind = Literal[
     "cancellation",
     "result",
     "decision",
+    "conclusion",
     "issued",
     "holder_named",
     "proxy_offered",

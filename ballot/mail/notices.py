@@ -89,7 +89,7 @@ class Occasion(NamedTuple):
             "count": self._count_wait(zone, language),
             "interrupted": word("interrupted", language) if has_two_steps else "",
             "positions": "\n".join(self.positions),
-            "outcome": "\n\n".join([*self._result(kind, language), *named]),
+            "outcome": "\n\n".join([*self._result(kind, language), *([] if kind == "conclusion" else named)]),
         }
         return {name: value for name, value in known.items() if name in placeholders(kind, language)}
 

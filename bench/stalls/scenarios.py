@@ -179,6 +179,10 @@ class Club:
         )
         version = next(entry["version"] for entry in listed["nominations"] if entry["id"] == kept["id"])
         await act("decideNomination", {"accept": True, "version": version})
+        await act("proposeNominee", {"nominee": "Xaver Quist"}, by=bo)
+        entries = (await act("nominations"))["nominations"]
+        proposal = next(entry["id"] for entry in entries if entry["name"] == "Xaver Quist")
+        await act("matchProposal", {"member": supporters[0]}, nomination=proposal)
         await act("callForNominations", call | {"closes_at": in_days(0).isoformat()})
         await act("fillBallot")
 

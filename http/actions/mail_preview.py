@@ -60,6 +60,7 @@ Shown = Literal[
     "cancellation",
     "nominations",
     "nomination_deadline",
+    "conclusion",
 ]
 Words = Annotated[str, msgspec.Meta(max_length=MOST_LETTERS)]
 

@@ -49,9 +49,11 @@ async def members_named(
     for text, voters in found.items():
         if not voters:
             ways = "number, name, address or id" if by_name else "number, address or id"
-            raise Refused("UnknownVoter", f"nobody on the roll has the {ways} {text!r}")
+            raise Refused("UnknownVoter", f"nobody on the roll has the {ways} {text!r}", values={"name": text})
         if len(voters) > 1:
-            raise Refused("AmbiguousMember", f"several members share {text!r}: name one by number or id")
+            raise Refused(
+                "AmbiguousMember", f"several members share {text!r}: name one by number or id", values={"name": text}
+            )
     return [found[text][0] for text in texts]
 
 

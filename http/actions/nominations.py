@@ -1,6 +1,7 @@
 """What the committee does with nominations: enter them from paper, decide on them, and erase them."""
 
 import secrets
+from dataclasses import replace
 from typing import Annotated
 
 from falcon.asgi import Request
@@ -44,6 +45,10 @@ class PaperBody(ProfileBody, frozen=True):
     version: Annotated[Version, doc("For a correction, that of the nomination.")] = 0
 
 
+class MatchBody(Input, frozen=True):
+    member: Annotated[str, doc("A name, number, address or id on the roll.")]
+
+
 class VerdictBody(Input, frozen=True):
     accept: Annotated[bool, doc("False rejects the nomination.")]
     version: Annotated[Version, doc("That of the nomination as it was read.")]
@@ -76,6 +81,17 @@ async def enter_nomination(services: Services, actor: Actor, body: PaperBody, no
     await take_step(
         services, actor, "enter", position, nominee, text=text, supporters=tuple(people), version=body.version
     )
+
+
+async def match_proposal(services: Services, actor: Actor, nomination: bytes, body: MatchBody) -> None:
+    """Passes a proposal that fitted no member on to the one whom the committee names."""
+    election = actor.call.id
+    row = await nomination_named(services, election, nomination)
+    [voter] = await members_named(services, election, [body.member], by_name=True, by_id=True, or_alike=True)
+    nominee = await services.ask(nominations.participant, election, voter)
+    support = await services.ask(nominations.supporters, election)
+    fields = {"unmatched": row.nominee, "supporters": tuple(support.get((row.position, row.nominee), ()))}
+    await take_step(services, replace(actor, voter=voter), "propose", row.position, nominee, **fields)
 
 
 async def decide_nomination(services: Services, actor: Actor, nomination: bytes, body: VerdictBody) -> None:

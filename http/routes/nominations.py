@@ -22,11 +22,13 @@ from ..actions.nominating import (
     step_on,
 )
 from ..actions.nominations import (
+    MatchBody,
     PaperBody,
     VerdictBody,
     decide_nomination,
     enter_nomination,
     erase_nominations,
+    match_proposal,
     organiser_of,
 )
 from ..plumbing.describe import NOMINATIONS, route
@@ -140,6 +142,25 @@ class Nominations(Routes):
         """
         actor = await organiser_of(self._services, req, user, election)
         await enter_nomination(self._services, actor, body, nomination)
+        return await committee_list(self._services, election)
+
+    @route(
+        f"POST {ENTRY}/member",
+        "organiser",
+        f"{ENTERING} UnknownNomination",
+        appends=True,
+        example={"member": "Ada Berg"},
+    )
+    async def match_proposal(
+        self, req: Request, user: bytes, election: bytes, nomination: bytes, body: MatchBody
+    ) -> NominationList:
+        """Name the member whom a proposal meant, if it fitted nobody.
+
+        The proposal joins that member's nomination, which has another id. Until the deadline, she is asked by mail to
+        consent.
+        """
+        actor = await organiser_of(self._services, req, user, election)
+        await match_proposal(self._services, actor, nomination, body)
         return await committee_list(self._services, election)
 
     @route(

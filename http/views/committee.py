@@ -39,7 +39,8 @@ class ActView(msgspec.Struct, frozen=True):
         str,
         doc(
             "An event's name. The committee's steps in nominations are `NominationEntered`, `NominationAccepted`, "
-            "`NominationRejected` and `NominationErased`. Tidying up adds `Concluded`, `Archived` and `Unarchived`."
+            "`NominationRejected`, `NominationMatched` and `NominationErased`. Tidying up adds "
+            "`Concluded`, `Archived` and `Unarchived`."
         ),
     ]
     count: Annotated[int, doc("How many entries they are.")]

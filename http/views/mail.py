@@ -26,6 +26,7 @@ Kind = Literal[
     "nominations",
     "decision",
     "nomination_deadline",
+    "conclusion",
 ]
 KINDS = get_args(Kind)
 State = Literal["queued", "sending", "sent", "deferred", "bounced", "unknown"]

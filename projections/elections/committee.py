@@ -41,6 +41,7 @@ ROLES = roles_of("%(user)b")
 ACTS = [kind for kind, event in KINDS.items() if event.cause in (Cause.ORGANISER, Cause.ADMIN)]
 """The kinds of entries that organisers and admins cause."""
 NOMINATION_ACTS = {
+    "propose": "NominationMatched",
     "enter": "NominationEntered",
     "accept": "NominationAccepted",
     "reject": "NominationRejected",

@@ -33,6 +33,7 @@ from ..elections.trustee_links import trustee_links
 from ..elections.trustees import sole_holder
 from ..mail.call_mail import CALL_KINDS, with_call
 from ..mail.correction_notes import with_corrections
+from ..mail.mail_views import RESULTS
 from ..meetings.agenda import announced
 from ..results.results import with_result
 from ..roll import personal_links
@@ -122,7 +123,7 @@ class Writer:
         private = PrivateReader(self._vault)
         dated = replace(dated, contact=await current_contact(connection, private, row, dated.contact))
         occasion = Occasion(self._post.site, b64(due.election), dated, is_open=due.status == OPEN)
-        if due.kind in ("result", "decision"):
+        if due.kind in RESULTS:
             occasion = await with_result(connection, private, row, occasion)
         if due.kind in CALL_KINDS:
             occasion = await with_call(connection, private, row, occasion)

@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from ...voting.election.mail import NOMINATION_NEWS
 from ..db.rows import Connection, column, fetch, select
 
-EACH_ROUND = "('reminder', 'dates', 'decision', 'notice', 'nomination_deadline')"
+EACH_ROUND = "('reminder', 'dates', 'decision', 'notice', 'nomination_deadline', 'conclusion')"
 """In SQL: the kinds of mail that a voter gets again with each round."""
-RESULTS = ("result", "decision")
+RESULTS = ("result", "decision", "conclusion")
 """The kinds of mail that leave the quota to all others (`mail_budget.py`)."""
 SHOWN = {"claimed": "sending", "held": "queued"}
 """States of the table that have another name outside."""

@@ -11,6 +11,7 @@ from ballot.voting.definitions.definition import DefinitionError, Question, enco
 from ballot.voting.definitions.question import About
 from ballot.voting.election.nominations import MAX_PROPOSAL_MAILS, MAX_PROPOSALS
 from ballot.voting.nominations import Reason
+from ballot.voting.versions import version_needed
 from tests.support.nomination_call import ADA, BO, CY, MEMBERS, Called
 from tests.world.election import define
 from tests.world.life import VOTING_US
@@ -55,6 +56,28 @@ def test_support_is_waived_only_with_a_reason_and_only_for_this_acceptance() -> 
     assert call.do("committee", "accept", ADA) == "" and call.row(ADA).reason_at
     assert call.do(ADA, "consent", ADA) == "" and not call.row(ADA).reason_at
     assert call.do("committee", "accept", ADA) == "SupportMissing"
+
+
+@pytest.mark.parametrize(("now_us", "news"), [(VOTING_US, ["proposed"]), (DEADLINE_US, [])])
+def test_the_committee_passes_on_only_a_proposal_that_fits_nobody(now_us, news) -> None:
+    call = Called()
+    id_of = call.life.listed
+
+    def match(nominee, unmatched="stranger", proposer=BO, who="committee"):
+        fields = {"unmatched": id_of(unmatched), "voter": id_of(nominee), "supporters": (id_of(proposer),)}
+        command = call.step(who, "propose", nominee, **fields)
+        assert version_needed(command) == 9
+        return call.submit(command, now_us)
+
+    assert call.do(BO, "propose", "stranger") == call.do(BO, "propose", CY) == ""
+    assert match(ADA, who=BO) == "NotOrganiser"
+    assert match(BO) == match("outsider") == match(ADA, proposer=CY) == "BadNomination"
+    assert match(ADA, unmatched=CY) == "NominationChanged"
+    assert match(ADA) == "" and match(CY) == "NominationChanged"
+    row = call.row(ADA)
+    text = call.log.state.get(n.NominationText, row.election, row.proposal_at)
+    assert (row.supporters, call.changes()[-1].news) == (1, news)
+    assert (text.nomination, text.author) == (row.nomination, id_of(BO))
 
 
 def test_proposals_cause_few_mails_and_look_alike_in_public() -> None:

@@ -303,10 +303,19 @@ async def test_a_proposal_that_fits_nobody_is_marked_and_the_committee_names_the
         page = sue.page
         await says(page, "No member found")
         await press(page, "Dave Osei")
+        await page.get_by_label("Who was meant?").fill("Nobody")
+        await press(page, "Name the member")
+        await says(page, "No single member is listed as")
+        await look(page, "nomination-unmatched")
+        await page.get_by_label("Who was meant?").fill(NAMES[1])
+        await press(page, "Name the member")
+        await press(page, "Dave Osei")
         await press(page, "Enter a written consent")
-        await page.get_by_label("The nominee on the roll").fill(NAMES[1])
         await press(page, "Save")
         await says(page, "1 nomination waits for your decision.")
+        await look(page, "nomination-waiting")
+        await press(page, "Review the next nomination")
+        await says(page, f"On the roll as {NAMES[1]}")
     await club.town.caught_up()
     [entry] = (await society.nominations())["nominations"]
     assert [member["name"] for member in (entry["member"], *entry["supporters"])] == [NAMES[1], NAMES[0]]

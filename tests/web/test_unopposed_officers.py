@@ -81,6 +81,7 @@ async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(
 
     api = club.town.organiser_account.api
     election = (await api.ask("POST", "/api/elections?unfinished=1", {"title": "Officers"} | draft(ADA))).json()["id"]
+    await api.ask("POST", f"/api/elections/{election}/roll", {"voters": [{"email": "ida@officers.example"}]})
     async with console.at(f"{election}/summary") as sue:
         page = sue.page
         await press(page, "See the result and conclude")
@@ -99,6 +100,13 @@ async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(
         await look(page, "concluded-public")
         await page.goto(in_console)
         await says(page, "Concluded without a vote.")
+        await look(page, "concluded-untold")
+        await press(page, "Tell the members")
+        await confirm(page, "Tell the members")
+        await says(page, "The members get the result by mail.")
+    async with club.at(f"/e/#{election}", "phone") as page:
+        await says(page, "No vote was needed", "Only the committee can read the result")
+        await look(page, "concluded-outsider")
 
 
 async def test_one_office_each_is_described_as_a_meeting_applies_it(club, console):

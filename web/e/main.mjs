@@ -30,6 +30,7 @@ const state = {
   turnout: null,
   servers: 0,
   asksWho: false,
+  isConcluded: false,
   wantsNames: false,
   problem: "",
 };
@@ -44,12 +45,19 @@ async function load() {
     page.title = election.title;
     if (!ENDED.includes(election.status) || results.attestations.length < state.servers) setTimeout(load, AGAIN_MS);
   } catch (error) {
-    state.asksWho = isOutsider(error);
+    state.isConcluded = (isOutsider(error) || error.refusal === "UnknownElection") && (await isConcluded());
+    state.asksWho = isOutsider(error) && !state.isConcluded;
     if (state.asksWho) await allowLetter(path).catch(recoverFrom);
     state.problem = state.asksWho ? "" : explain(error).text;
   }
   page.update();
   await loadMore(path);
+}
+
+/** Asks the public record whether the election ended without a vote. No member could then sign in to see it. */
+async function isConcluded() {
+  const record = await api.get(`/api/ledger/events?kind=ElectionCancelled&election=${id}`).catch(() => null);
+  return Boolean(record?.events.some(({ meaning }) => meaning === "ElectionConcluded"));
 }
 
 /** Anybody may see the result, but only members see the names. */
@@ -84,6 +92,7 @@ async function loadMore(path) {
 
 function view() {
   if (!id) return html`<h1>${t("e.nolink")}</h1><p>${t("e.nolink.about")}</p><p><a href="/">${t("e.home")}</a></p>`;
+  if (state.isConcluded) return html`<h1>${t("e.concluded")}</h1><p>${t("e.concluded.about")}</p>${timelineLink()}`;
   if (state.asksWho)
     return html`<h1>${t("e.members")}</h1>${signIn.asksAddress ? html`<p>${t(state.wantsNames ? "named.members" : "e.members.about")}</p>` : nothing}${signIn.view()}`;
   if (state.problem) return html`<h1>${t("e.trouble")}</h1>${notice({ kind: "bad", text: state.problem })}`;
@@ -109,7 +118,7 @@ function electionView(election) {
     ${needsNoVote(election) ? timelineLink() : sides(election)}
     ${correctionList(election.corrections)}
     ${election.status === "tallied" ? [accounting(state.results.accounting), ballotFiles.view(id, election.questions)] : nothing}
-    ${needsNoVote(election) ? nothing : questions(election)}
+    ${needsNoVote(election) ? nothing : ballot(election)}
   `;
 }
 
@@ -216,6 +225,12 @@ function accounting({ roll, issued, cast, published, valid, invalid, unused, sil
   `;
 }
 
+/** Draws the ballot. A result has the questions and names already, so it folds away the texts and rules. */
+function ballot(election) {
+  if (!state.results.tally) return html`<h2>${t("e.questions")}</h2>${questions(election)}`;
+  return html`<details class="card"><summary>${t("e.questions")}</summary>${questions(election)}</details>`;
+}
+
 function questions({ questions: asked, withdrawn, statements = [], one_office: oneOffice, meeting }) {
   const option = (question, number) => (name, at) => {
     const { text = "", link = "", photo } = question.about?.[at] ?? {};
@@ -233,7 +248,7 @@ function questions({ questions: asked, withdrawn, statements = [], one_office: o
     <section class="card"><h3>${asWritten(question.text)}</h3>${fullText(question.full_text)}<p class="hint">${methodSentence(question, Boolean(meeting))}</p>
       ${candidates(question, number)}</section>
   `;
-  return html`<h2>${t("e.questions")}</h2>${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing}${asked.map(one)}`;
+  return html`${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing}${asked.map(one)}`;
 }
 
 const page = await openPage({

@@ -39,6 +39,8 @@ NOMINATION_DEADLINE = "nomination_deadline"
 """The call again, as a reminder or after its deadline has moved."""
 DECISION = "decision"
 """The result again, after a ruling or a further round has changed it."""
+CONCLUSION = "conclusion"
+"""The result of an election that was concluded without a vote."""
 ORDERED = {
     NOMINATIONS: frozenset({Status.DRAFT}),
     NOMINATION_DEADLINE: frozenset({Status.DRAFT}),
@@ -49,9 +51,10 @@ ORDERED = {
     CANCELLATION: frozenset({Status.CANCELLED}),
     RESULT: frozenset({Status.TALLIED}),
     DECISION: frozenset({Status.TALLIED}),
+    CONCLUSION: frozenset({Status.CANCELLED}),
 }
 """The mail that an organiser orders, and in which states."""
-NEWS = (DATES, DECISION, NOTICE, NOMINATION_DEADLINE)
+NEWS = (DATES, DECISION, NOTICE, NOMINATION_DEADLINE, CONCLUSION)
 """Every round of these goes to everybody, and takes the place of one that is on its way."""
 UNASKED = (ISSUED, RELEASE)
 """Mail that is sent without an order: notes about credentials, and to trustees that their keys are needed."""
@@ -125,6 +128,11 @@ def repeats_the_call(message: OrderMail) -> bool:
     return message.kind == NOMINATION_DEADLINE
 
 
+@needs_version(9)
+def tells_of_a_conclusion(message: OrderMail) -> bool:
+    return message.kind == CONCLUSION
+
+
 def _order_rows(cmd: OrderMail) -> list[Place]:
     return [t.MailOrder.place(cmd.election, cmd.kind)]
 
@@ -143,9 +151,18 @@ def _election_to_mail(view: View, cmd: OrderMail | MailAgain | MailFailedAgain) 
     return election
 
 
-@decision(_order_rows)
+def _is_concluded(view: View, election: t.Election) -> bool:
+    """Tells whether a cancelled election keeps a result that needed no vote. A ruling makes that final too."""
+    is_final = bool(election.rulings or view.get(t.Conclusion, election.election))
+    return is_final and not (election.eid or election.meeting)
+
+
+@decision(_order_rows, lambda cmd: [t.Conclusion.place(cmd.election)])
 def order(view: View, cmd: OrderMail, now_us: int) -> Decided:
-    if not _election_to_mail(view, cmd).roll_size:
+    election = _election_to_mail(view, cmd)
+    if cmd.kind == CONCLUSION and not _is_concluded(view, election):
+        raise Denied("NotOpen", "the election was cancelled, not concluded")
+    if not election.roll_size:
         raise Denied("RollEmpty", "the roll is empty: add voters first")
     return next_round(view, cmd.command, cmd.election, cmd.kind, now_us, cmd.text)
 

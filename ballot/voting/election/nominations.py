@@ -188,6 +188,8 @@ class ChangeNomination(Command, frozen=True, kw_only=True):
     paper. `version`: the entry of the profile that the committee has read. `parts`: the texts to erase. `vote`: in a
     meeting, the one that fills the position. `draft_version`: that of the draft in which the position was found.
     `new_id`: the id of the nomination, if this step begins it. Version 0.5 uses the `command`, which the log shows.
+    `unmatched`: the random id in a proposal that fitted no member. With it, the committee passes that proposal and its
+    `supporters` on to the `nominee`, whose id on the roll is `voter`.
     """
 
     command: bytes
@@ -207,6 +209,7 @@ class ChangeNomination(Command, frozen=True, kw_only=True):
     waives_support: Annotated[bool, Since(6)] = False
     draft_version: Annotated[int | None, Since(6)] = None
     new_id: Annotated[bytes, Since(7)] = b""
+    unmatched: Annotated[bytes, Since(9)] = b""
 
 
 @needs_version(6)
@@ -230,7 +233,7 @@ class NominationChanged(Event, frozen=True, kw_only=True):
         """`row`: the nomination from now on. `text`: its column that points to the entry before this one, if any.
 
         `support`: the members whose support begins or ends. `news`: the mails that are due. `organiser`: who took the
-        step, if the committee did.
+        step, if the committee did. `unmatched`: as in the command. A kind of its own would show that in public.
         """
 
         row: n.Nomination
@@ -240,6 +243,7 @@ class NominationChanged(Event, frozen=True, kw_only=True):
         support: list[tuple[bytes, bool]]
         news: list[News]
         organiser: bytes = b""
+        unmatched: bytes | UnsetType = UNSET
 
 
 def _nomination_rows(cmd: ChangeNomination) -> list[Place]:
@@ -254,7 +258,13 @@ def _nomination_rows(cmd: ChangeNomination) -> list[Place]:
     ]
 
 
-@decision(_nomination_rows)
+def _unmatched_rows(cmd: ChangeNomination) -> list[Place]:
+    key = cmd.election, cmd.position, cmd.unmatched
+    support = [n.Support.place(*key, member) for member in cmd.supporters]
+    return [n.Nomination.place(*key), t.Voter.place(cmd.election, cmd.unmatched), *support] if cmd.unmatched else []
+
+
+@decision(_nomination_rows, _unmatched_rows)
 def change_nomination(view: View, cmd: ChangeNomination, now_us: int) -> Decided:
     call = call_of(view, cmd.election)
     _require_allowed(view, cmd, call, now_us)
@@ -262,13 +272,15 @@ def change_nomination(view: View, cmd: ChangeNomination, now_us: int) -> Decided
     if known is None and cmd.step not in ("propose", "consent", "enter"):
         raise Denied("UnknownNomination", "there is no such nomination")
     before = known or n.Nomination(cmd.election, cmd.position, cmd.nominee, cmd.new_id or cmd.command[:16], PROPOSED)
+    if cmd.unmatched:
+        return _match_proposal(view, cmd, call, before, now_us)
     support = _support(view, cmd, before)
     after = replace(_after(view, cmd, call, before, now_us), supporters=before.supporters + _gain(support))
     text = "reason_at" if accepts_with_a_reason(cmd) else _TEXT_COLUMNS.get(cmd.step, "")
     if cmd.step in ("support", "retract", "withdraw", "accept") and after == before and not text:
         return Known(before.at)
     news = _news(view, cmd, call, before, after)
-    after = replace(after, told=" ".join(dict.fromkeys([*before.told.split(), *news])))
+    after = _with_news(after, news)
     changes_ballot = ACCEPTED in (before.state, after.state) and _may_change_ballot(view, cmd)
     private = NominationChanged.Private(after, cmd.member, cmd.step, text, support, news, cmd.organiser)
     stored = happens(NominationTextStored(election=cmd.election), cmd.text) if text else []
@@ -276,6 +288,31 @@ def change_nomination(view: View, cmd: ChangeNomination, now_us: int) -> Decided
         NominationChanged(command=cmd.command, election=cmd.election, changes_ballot=changes_ballot), private
     )
     return stored + changed + _texts_erased(cmd.command + b"texts", cmd.parts if cmd.step == "erase" else ())
+
+
+def _match_proposal(
+    view: View, cmd: ChangeNomination, call: n.NominationCall, before: n.Nomination, now_us: int
+) -> Decided:
+    """Passes a proposal on to the member whom it meant. She is asked to consent only while she still can."""
+    key = cmd.election, cmd.position, cmd.unmatched
+    proposal = view.get(n.Nomination, *key)
+    if not proposal or proposal.state != PROPOSED or view.get(t.Voter, cmd.election, cmd.unmatched):
+        raise Denied("NominationChanged", "this is no proposal that lacks its member")
+    if cmd.step != "propose" or not all(view.get(n.Support, *key, member) for member in cmd.supporters):
+        raise Denied("BadNomination", "only the proposal and its own supporters can be passed on")
+    if not weight_of(view, cmd.election, cmd.voter):
+        raise Denied("BadNomination", "the nominee is not on the roll")
+    support = _support(view, cmd, before)
+    after = replace(before, supporters=before.supporters + _gain(support), proposal_at=proposal.proposal_at)
+    news = _news(view, cmd, call, before, after) if now_us < call.closes_us else []
+    private = NominationChanged.Private(
+        _with_news(after, news), b"", cmd.step, "", support, news, cmd.organiser, cmd.unmatched
+    )
+    return happens(NominationChanged(command=cmd.command, election=cmd.election, changes_ballot=False), private)
+
+
+def _with_news(row: n.Nomination, news: list[News]) -> n.Nomination:
+    return replace(row, told=" ".join(dict.fromkeys([*row.told.split(), *news])))
 
 
 def _may_change_ballot(view: View, cmd: ChangeNomination) -> bool:
@@ -295,7 +332,7 @@ def _require_allowed(view: View, cmd: ChangeNomination, call: n.NominationCall, 
     require_draft_version(election, cmd.draft_version)
     if cmd.position >= call.positions:
         raise Denied("BadNomination", f"there are {call.positions} positions, numbered from 0")
-    if cmd.step in ("enter", "accept", "reject") or (cmd.step == "erase" and cmd.organiser):
+    if cmd.step in ("enter", "accept", "reject") or cmd.unmatched or (cmd.step == "erase" and cmd.organiser):
         organised_by(view, cmd.election, cmd.organiser)
         return
     if not weight_of(view, cmd.election, cmd.voter):
@@ -321,7 +358,8 @@ def _support(view: View, cmd: ChangeNomination, before: n.Nomination) -> list[tu
     if cmd.step in ("support", "retract") and before.state != CONSENTED:
         refusal = "NominationDecided" if before.state in (ACCEPTED, REJECTED) else "UnknownNomination"
         raise Denied(refusal, "this nomination does not seek supporters")
-    members = {"propose": [cmd.member], "support": [cmd.member], "retract": [cmd.member], "enter": cmd.supporters}
+    proposers = cmd.supporters if cmd.unmatched else [cmd.member]
+    members = {"propose": proposers, "support": [cmd.member], "retract": [cmd.member], "enter": cmd.supporters}
     if cmd.nominee in members.get(cmd.step, ()):
         raise Denied(
             "BadNomination", "nobody proposes or supports herself: a nominee consents instead", cause="own_support"
@@ -435,6 +473,9 @@ def nomination_changed(event: NominationChanged, entry: Entry) -> Changes:
         columns[changed.text] = entry.index - 1
         yield put(n.NominationText, election, entry.index - 1, nomination=row.nomination, author=changed.member)
     yield put(n.Nomination, election, row.position, row.nominee, **columns)
+    if changed.unmatched:
+        yield put(n.Nomination, election, row.position, changed.unmatched, state=WITHDRAWN, proposal_at=0)
+        yield put(n.NominationText, election, row.proposal_at, nomination=row.nomination)
     if changed.step == "erase":
         yield clear(n.NominationText, nomination=row.nomination)
     for member, begins in changed.support:

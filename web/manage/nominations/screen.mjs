@@ -3,7 +3,7 @@
 
 import { api, causeText, Refused } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
-import { menuButton } from "../../ui/controls.mjs";
+import { linkButton, menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
@@ -38,6 +38,8 @@ export class Screen extends Component {
   #step = null;
   #done = "";
   #hasPositions = false;
+  /** What became of copying the link. */
+  #copyStatus = "";
   /** Only where nobody is left to vote on. @type {Minutes | null} */
   #minutes = null;
   withoutVote = new WithoutVote(this.desk, () => this.#minutes?.refreshSoon());
@@ -153,12 +155,18 @@ export class Screen extends Component {
     const count = this.#mayChange && waiting(list).length;
     const state = t(`nominate.period.${period}`, { time: moment(period === "open" ? closes : opens, list.call) });
     const text = count ? `${state} ${t("nominations.waiting", { count })}` : state;
-    if (period === "closed") return count || !this.#mayChange ? [text] : this.#closed(list);
+    const decide = count
+      ? this.#button({ label: "decide", opens: verdictForm(waiting(list)[0].id, true) }, "main")
+      : nothing;
+    if (period === "closed") return count || !this.#mayChange ? [text, decide] : this.#closed(list);
     const { roll_size: hasRoll, organised_by: sender, organiser_key: hasCodes } = this.desk.election;
-    if (!hasRoll) return [text, this.#link("voters", "voters")];
+    if (!hasRoll) return [text, [decide, this.#link("voters", "voters", count ? "plain" : "main")]];
     const kind = list.nominations.length ? "plain" : "main";
     const mail = this.#button({ label: "mail", opens: sender ? mailForm : callForm }, kind);
-    return [text, [this.desk.mails ? mail : nothing, hasCodes ? this.#link("letters", "letters", "plain") : nothing]];
+    return [
+      text,
+      [decide, this.desk.mails ? mail : nothing, hasCodes ? this.#link("letters", "letters", "plain") : nothing],
+    ];
   }
 
   /** The same, once every nomination is decided. @param {List} list */
@@ -180,7 +188,19 @@ export class Screen extends Component {
     const link = new URL(`/nominate/#${id}`, document.baseURI).href;
     const warning = notice({ kind: "warn", text: html`<a href=${address(id, "dates")}>${t("nominations.dates")}</a>` });
     return html`${Date.parse(voteCloses ?? "") <= Date.parse(call.closes_at ?? "") ? warning : nothing}
-      <p class="lines">${t("nominations.link")} <a href=${link} target="_blank">${link}</a></p>`;
+      <p><a href=${link} target="_blank">${t("nominations.link")}</a> ·
+        ${linkButton(t("dashboard.copy"), () => this.#copy(link))} <span class="soft lines" aria-live="polite">${this.#copyStatus}</span></p>`;
+  }
+
+  /** Copies the link, or shows it if the browser refuses. @param {string} link */
+  async #copy(link) {
+    try {
+      await navigator.clipboard.writeText(link);
+      this.#copyStatus = t("dashboard.copied");
+    } catch {
+      this.#copyStatus = `${t("dashboard.copy.refused")} ${link}`;
+    }
+    this.desk.page.update();
   }
 
   /** @param {List} list */

@@ -10,6 +10,8 @@ import { lacksNames, openFirst } from "../codes/names.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { Form } from "../form.mjs";
 import { nameIn } from "../roll/proxy-list.mjs";
+import { memberKeys, refusalAt } from "./members.mjs";
+import { isUnmatched } from "./overview.mjs";
 import { paperForm } from "./paper-form.mjs";
 
 /** @import { Nomination } from "../../nominate/profile.mjs" @import { List, Opener } from "./screen.mjs" */
@@ -43,11 +45,19 @@ export const verdictForm = (id, mayChange) => (desk, list) => {
   const mayDecide = isOffered && (stands || state === "rejected");
   const limits = { ...position, details: mayDecide ? limitsOf(position) : [] };
   const details = nomination.confirmed_details ?? nomination.details;
-  const form = new Form(desk, "", `verdict:${id}`, { details, reason: nomination.support_waived ? reason : "" });
+  const form = new Form(desk, "", `verdict:${id}`, {
+    details,
+    member: "",
+    reason: nomination.support_waived ? reason : "",
+  });
   const answers = () => profileOf(limits, form.values).details;
   const isMailed = desk.mails && nomination.member && !nomination.left_roll;
   const hint = waives ? "nominations.waive.hint" : `nominations.reason.${isMailed ? "hint" : "unmailed"}`;
+  const mayMatch = isOffered && isUnmatched(nomination);
+  const matchHint =
+    desk.mails && list.call.period !== "closed" ? "nominations.match.hint" : "nominations.match.unmailed";
   const view = () => html`${card(desk, list, nomination)}
+    ${mayMatch ? form.field("member", { label: t("nominations.match.who"), hint: t(matchHint) }) : nothing}
     ${limits.details.length ? html`<p>${t("nominations.limits.hint")}</p>` : nothing}
     ${detailFields(limits.details, answers(), (change) => form.set(change), list.nominations)}
     ${mayDecide && (stands || waives) ? form.field("reason", { label: t("nominations.reason"), hint: t(hint), lines: true, maxlength: 2000 }) : nothing}`;
@@ -57,10 +67,16 @@ export const verdictForm = (id, mayChange) => (desk, list) => {
     const terms = accept && { details: answers(), waive_support: waives };
     return api.post(`${path}/decision`, { accept, version, reason, ...terms });
   };
+  const match = async () => {
+    const [member] = await memberKeys(desk, form.values.member, "member");
+    if (!member) throw new Stopped(t("nominate.empty"), "member");
+    await api.post(`${path}/member`, { member }).catch((error) => Promise.reject(refusalAt(error, "member")));
+  };
   /** @type {Opener} */
   const correct = (_, current) => paperForm(desk, current, id);
   const accepting = state === "accepted" ? limits.details.length > 0 && "save" : waives ? "waive" : "accept";
   const actions = [
+    mayMatch ? { label: "match", run: match } : [],
     mayDecide && accepting ? { label: accepting, run: decide(true) } : [],
     isOffered && state !== "withdrawn" ? { label: state === "proposed" ? "consented" : "correct", opens: correct } : [],
     mayDecide && stands ? { label: "reject", run: decide(false), isSecondary: true } : [],

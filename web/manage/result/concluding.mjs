@@ -1,13 +1,14 @@
 // @ts-check
-// The result of an election that needs no vote, and the step that makes it final.
+// The result of an election that needs no vote, and the steps that make it final and known.
 
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { menuButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { html } from "../../ui/page.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
+import { Report } from "../dashboard/mail.mjs";
 import { electionActions, screenTitle } from "../frame.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
 import { nextStep } from "./next-step.mjs";
@@ -17,12 +18,13 @@ import { Verdicts } from "./verdicts.mjs";
 export class Screen extends Component {
   /** `load` sets it. */
   #results = /** @type {import("#api").Schemas["ResultsView"]} */ ({});
+  #mail = new Report(this.desk);
   #verdicts = new Verdicts(this.desk);
   #minutes = new Minutes(this.desk);
   #rulings = new Rulings(this.desk, () => this.#read().then(() => this.#minutes.refreshSoon()));
 
   async load() {
-    await Promise.all([this.#read(), this.#minutes.load()]);
+    await Promise.all([this.#read(), this.#minutes.load(), this.#mail.load()]);
   }
 
   async #read() {
@@ -33,14 +35,30 @@ export class Screen extends Component {
     return !this.desk.election.concluded && !this.desk.isObserver;
   }
 
+  get #canTell() {
+    const { election, mails, isObserver } = this.desk;
+    return Boolean(election.concluded) && election.roll_size > 0 && mails && !isObserver;
+  }
+
+  get #isTold() {
+    return this.#mail.count({ kind: "conclusion" }) > 0;
+  }
+
+  get #step() {
+    if (this.#canConclude) return "conclude";
+    return this.#canTell && !this.#isTold ? "tell" : "print";
+  }
+
   view() {
     const { desk } = this;
     const results = this.#results;
     const ofMinutes = [
-      this.#canConclude && { label: t("results.print"), onClick: this.#minutes.print },
+      this.#step !== "print" && { label: t("results.print"), onClick: this.#minutes.print },
       ...this.#minutes.menuItems,
     ];
-    const groups = [[...ofMinutes, this.#rulings.menuItem(results)], electionActions(desk)];
+    const tellAgain = this.#canTell && this.#isTold && { label: t("results.members.again"), onClick: this.#tell };
+    const hasLostMail = ["bounced", "unknown"].some((state) => this.#mail.count({ kind: "conclusion", state }));
+    const groups = [[tellAgain, ...ofMinutes, this.#rulings.menuItem(results)], electionActions(desk)];
     return html`<div class="no-print">
         ${screenTitle(desk, t("stage.results"))} ${this.#rulings.status(results)}
         <div class="with-side">
@@ -50,20 +68,33 @@ export class Screen extends Component {
             ${menuButton({ id: "more", label: t("menu.more"), groups })}
           </div>
         </div>
-        ${this.#rulings.dialogView(results, desk.election)}
+        ${hasLostMail ? this.#mail.view() : nothing} ${this.#rulings.dialogView(results, desk.election)}
       </div>
       ${this.#minutes.view()}`;
   }
 
   #nextStep() {
     const { busy } = this.desk;
-    if (this.#canConclude) {
+    if (this.#step === "conclude") {
       const conclude = button(t("conclude"), { kind: "main", busy, onClick: () => this.#confirm() });
       return nextStep(t("results.next.conclude"), t("conclude.text"), conclude);
     }
+    if (this.#step === "tell") {
+      const tell = button(t("results.members"), { kind: "main", busy, onClick: this.#tell });
+      return nextStep(t("results.next.tell"), `${t("results.committee_only")} ${t("results.next.tell.text")}`, tell);
+    }
     const print = button(t("results.print"), { kind: "main", busy, onClick: this.#minutes.print });
-    return nextStep(t("results.next.print"), t("results.committee_only"), print);
+    return nextStep(
+      t("results.next.print"),
+      t(this.#isTold ? "results.members.told" : "results.committee_only"),
+      print,
+    );
   }
+
+  #tell = () => {
+    const onYes = () => this.desk.try(() => this.#mail.order("conclusion"));
+    return confirmStep(this.desk, { yes: t("results.members"), mail: { kind: "conclusion" }, onYes });
+  };
 
   #confirm() {
     const { desk } = this;
