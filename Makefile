@@ -35,7 +35,7 @@ SCRIPTS = .ci/run $(wildcard deploy/*.sh deploy/*/*.sh scripts/*.sh tests/*/*.sh
 .DEFAULT_GOAL := help
 .PHONY: help venv python redis browser demo up test test-all unit election-test slow-test cluster-test story-test test-long \
 	test-versions wheel wheels test-compiled fuzz-api mutations search sim chaos load fuzz release-check swarm-test compose-test \
-	quick-test extended-test story-minutes host-test bench bench-loops city golden lock pictures audit lint client generate fmt clean
+	quick-test extended-test story-minutes untried-actions host-test bench bench-loops city golden lock pictures audit lint client generate fmt clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-15s %s\n", $$1, $$2}' Makefile
@@ -126,6 +126,9 @@ story-test: $(STAMP) $(NODE_STAMP) ## run only the stories, in which made-up org
 story-minutes: $(STAMP) $(NODE_STAMP) ## play the stories, and renew their minutes in tests/stories/minutes
 	RENEW_MINUTES=1 $(TEST_FILES) tests/stories
 	RENEW_MINUTES=1 $(BIN)/python -m tests.release.full_size
+
+untried-actions: $(STAMP) $(NODE_STAMP) ## list the pages' changing requests that no test has sent (PAGE_COVERAGE=folder, as for the tests)
+	$(BIN)/python -m tests.web.actions
 
 test-long: $(STAMP) $(NODE_STAMP) ## run what make test-all leaves out: rare procedures, and all forged entries
 	$(TEST_FILES) --tier=long

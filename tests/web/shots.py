@@ -14,6 +14,7 @@ from playwright.async_api import Browser, BrowserContext, Error, Page, async_pla
 from ballot.local.programs import package_site
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
+from tests.web.actions.recording import recording
 from tests.web.request_delay import delay_requests
 
 # `make` may have unpacked a browser into the virtual environment. chromium.sh looks for it on the path too.
@@ -91,7 +92,8 @@ async def profile(chromium: Browser, size: str, script: str = "", **more: Any) -
     await delay_requests(context)
     await context.add_init_script(f"if (location.protocol !== 'about:') {{ {OF_2022} {IMPORT_AS_PAGE} {script} }}")
     try:
-        yield context
+        async with recording(context):
+            yield context
     except Exception as failure:
         for page in context.pages:
             failure.add_note(f"{page.url} shows: {await _summary(page)}")

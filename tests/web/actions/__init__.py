@@ -1,0 +1,1 @@
+"""Finds the changing requests of the pages that no test sends: make untried-actions."""
