@@ -1,12 +1,10 @@
 """A meeting in browsers: members' phones, the projector and a trustee, on a real cluster."""
 
-import json
 import re
 from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from playwright.async_api import Page, Route, expect
 
 from ballot.client.chair import Chair
@@ -16,6 +14,7 @@ from tests.support.api.hall import called as called_with_members
 from tests.support.api.hall import coded_meeting
 from tests.support.coded import Coded
 from tests.support.pages.chair import cast
+from tests.support.pages.keys import prepared_keys
 from tests.support.pages.letters import link_of, typed
 from tests.support.pages.phones import RECORDED, WALL, arrive, called, look, motion, sign_in, vote, watch_for_the_ballot
 from tests.support.pages.public import made
@@ -23,7 +22,6 @@ from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
 from tests.web.polls import CASTS, only_posts
 from tests.web.shots import Pages
-from tests.world.keys import quick_key
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -109,7 +107,7 @@ class Hall:
 
         await self.phone.route(CASTS, only_posts(lose_the_answer))
         await vote(self.phone, NAMES[22])
-        await self.phone.wait_for_selector("text=No connection")
+        await self.phone.wait_for_selector("text=No answer from the server")
         await self.phone.unroute_all(behavior="ignoreErrors")
         await self.phone.reload()
         await self.phone.wait_for_selector(RECORDED)
@@ -166,16 +164,6 @@ async def test_a_hall_votes_on_phones_and_reads_the_verdict_on_the_wall(pages: P
         await hall.ann_looks_back_and_leaves()
         await chair.end()
         await shared.wait_for_selector("text=The meeting has ended")
-
-
-def prepared_keys(count: int) -> str:
-    """A script that gives a page its RSA keys at once. The browser would take a second for each."""
-    keys = [quick_key(3072).private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption()) for _ in range(count)]
-    return f"""const keys = {json.dumps([list(key) for key in keys])};
-    if (crypto.subtle) crypto.subtle.generateKey = async (algorithm) => {{
-      const key = await crypto.subtle.importKey("pkcs8", new Uint8Array(keys.pop()), algorithm, true, ["sign"]);
-      return {{ privateKey: key, publicKey: key }};
-    }}"""
 
 
 async def test_a_trustee_has_one_file_and_a_tap_for_each_key(pages: Pages) -> None:

@@ -53,6 +53,7 @@ async function enter() {
 function stop(error) {
   station?.end();
   station = null;
+  signIn = new SignIn(page, enter, "");
   const isRefusal = error instanceof Refused;
   const isStranger = isRefusal && error.refusal === "NotOrganiser";
   const text = isStranger ? t("teller.stranger", { email: api.user?.email ?? "" }) : error && explain(error).text;

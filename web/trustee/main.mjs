@@ -63,6 +63,7 @@ async function retry() {
 
 async function leave() {
   await api.leave().catch(() => {}); // The nodes end it in time; here it is over.
+  signIn = new SignIn(page, enter);
   problem = null;
   page.turn();
 }
