@@ -375,7 +375,7 @@ async def test_a_stale_desk_shows_new_business_before_it_ends_the_meeting(town, 
         page = sue.page
         await page.route("**/events", lambda route: route.abort())
         await page.reload()
-        await says(page, "No vote is waiting", "No connection")
+        await says(page, "No vote is waiting", "No answer from the server")
         await press(page, "End the meeting")
         await committee.add_vote(meeting, contests=[contest("Archivist", "Ben", if_unopposed="elected")])
         await confirm(page, "End the meeting")

@@ -115,7 +115,7 @@ async def a_hand_is_tapped_offline_and_changed_by_another_teller(town, page, ele
     await page.context.set_offline(False)
     await until(is_noted)
     await expect(row).not_to_contain_text("Not saved yet")
-    await expect(page.get_by_text("No connection")).to_have_count(0)
+    await expect(page.locator("text=/No connection|No answer from the server/")).to_have_count(0)
     await town.organiser_account.api.ask("PUT", f"{hands}/{b64(otto)}", {"answer": [0]})
     await expect(row).to_contain_text("Changed on another device")
     await expect(row.get_by_label("Yes")).to_be_checked()

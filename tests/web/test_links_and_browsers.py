@@ -105,7 +105,7 @@ async def test_a_correction_that_the_page_has_heard_of_is_read_before_the_cast_h
         await page.tap("text=Cast my vote")
         await hanging.wait()
         await page.evaluate("endTimeLimits()")
-        await page.wait_for_selector("text=No connection")
+        await page.wait_for_selector("text=The server could not answer")
         await phone.route("**/status", lambda route: route.abort(), times=1)
         await page.tap("text=Cast my vote")
         await page.wait_for_selector("text=You had marked a candidate who has withdrawn")

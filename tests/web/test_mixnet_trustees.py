@@ -252,7 +252,7 @@ async def test_trustees_who_come_apart_use_commands_and_pages_and_count_only_one
         await says(phone, "This is not your key for this election.")
         await open_key(phone, ada.key)
         await phone.context.set_offline(True)
-        await says(phone, "There is no connection.")
+        await says(phone, "No answer from the server.")
         await phone.context.set_offline(False)
         await agree_to_count(phone)
         await says(phone, "Waiting for: Bo.", "This browser has no record")  # Cy has reported her key lost.

@@ -131,7 +131,7 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
   }
   if (!report) {
     const retry = html`<div class="actions">${button(t("check.again"), { kind: "main", onClick: everything })}</div>`;
-    const title = t(problem === "offline" ? "error.offline" : `check.problem.${problem || "bug"}`);
+    const title = t(problem === "unanswered" ? "error.unanswered" : `check.problem.${problem || "bug"}`);
     return html`${notice({ kind: "bad", title, text: problem ? "" : detail })}${retry}`;
   }
   const ending = report.passed && endingOf(elections, meetings, wanted);

@@ -3,7 +3,7 @@
 import { inBatches, piecesOf } from "../lib/audit/batches.mjs";
 import { findBallot, NoReceipt, readReceiptFile } from "../lib/audit/lookup.mjs";
 import { auditAll } from "../lib/audit/run.mjs";
-import { send, timeLimit } from "../lib/client/nodes.mjs";
+import { failTransfer, send, timeLimit } from "../lib/client/nodes.mjs";
 import { ExportError } from "../lib/format/export.mjs";
 import { workerPool } from "../lib/parallel/worker-pool.mjs";
 import { poolSize, runOnAll } from "./pool.mjs";
@@ -47,9 +47,10 @@ async function download(nodes, token) {
   const headers = token ? { Authorization: `Bearer ${token}` } : {};
   const response = await send(nodes, "/api/ledger/export", { headers, signal: timeLimit(PATIENCE_MS) });
   const reader = response.body.getReader();
+  const next = () => reader.read().catch(failTransfer);
   const parts = [];
   let size = 0;
-  for (let read = await reader.read(); !read.done; read = await reader.read()) {
+  for (let read = await next(); !read.done; read = await next()) {
     parts.push(new Blob([read.value])); // The browser may move it to the disk.
     size += read.value.length;
     tell("download", size, Infinity);
@@ -87,7 +88,7 @@ const problemOf = (error) =>
     : error instanceof NoReceipt
       ? "receipt"
       : error.name === "NoAnswer"
-        ? "offline"
+        ? "unanswered"
         : "";
 
 addEventListener("message", async ({ data: { task, input } }) => {

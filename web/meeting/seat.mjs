@@ -229,7 +229,7 @@ export class Seat extends Work {
   /** @param {boolean} isLive @param {unknown} [refusal] */
   #link(isLive, refusal) {
     if (refusal) return this.startOver(explain(refusal).text);
-    if (isLive) for (const key of ["error.offline", "error.server"]) this.dismiss(t(key));
+    if (isLive) for (const key of ["error.offline", "error.server", "error.unanswered"]) this.dismiss(t(key));
     if (isLive && !this.isLive) api.confirm(); // A server that was away may have lost the login.
     this.isLive = isLive;
     this.page.update();

@@ -81,11 +81,13 @@ const NO_MODULE = /dynamically imported module|module script failed|valid JavaSc
 /** After an upgrade, a new module may not fit the loaded ones. */
 const NO_EXPORT = /provide an export|import not found|binding name/i;
 
+/** Tells whether an `import()` got no module. @param {unknown} error */
+export const isMissingModule = (error) => error instanceof TypeError && NO_MODULE.test(error.message);
+
 /** Has `recovery.mjs` reload the page if this error says that a module is missing, and tells whether it does. @param {unknown} error */
 export function recoverFrom(error) {
-  const isMissing = error instanceof TypeError && NO_MODULE.test(error.message);
   const isNewer = error instanceof SyntaxError && NO_EXPORT.test(error.message);
-  return (isMissing || isNewer) && dispatchEvent(new Event("modulefailed"));
+  return (isMissingModule(error) || isNewer) && dispatchEvent(new Event("modulefailed"));
 }
 
 /**
@@ -93,7 +95,7 @@ export function recoverFrom(error) {
  * @returns {{field: string, text: string}}
  */
 export function explain(error) {
-  if (recoverFrom(error)) return { field: "", text: t("error.offline") };
+  if (recoverFrom(error)) return { field: "", text: t("error.unanswered") };
   if (error instanceof NoAnswer) {
     if (error.waitS) return { field: "", text: t("error.busy", { count: error.waitS }) };
     return { field: "", text: t(error.isOffline ? "error.offline" : "error.server") };

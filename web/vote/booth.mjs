@@ -156,7 +156,7 @@ export class Booth extends Paper {
   /** Goes on where the voter was, also after a closed tab. */
   async start() {
     if (api.link && !api.user) await api.confirm();
-    if (api.link && !api.user) this.problem = t("error.offline"); // A reload tries the link again.
+    if (api.link && !api.user) this.problem = t("error.unanswered"); // A reload tries the link again.
     if (api.link && api.user) await this.#findStoreOf(api.user.id);
     // A link that did not sign in may be another member's than the one whose vote this device keeps.
     if (api.hasLinkEnded) noteStranger(this.id, true);

@@ -140,7 +140,7 @@ export class LetterDoor {
 }
 
 /** No node told of the election. This tab holds the code meanwhile. */
-const unreachable = () => html`${notice({ kind: "bad", text: t("error.offline") })}
+const unreachable = () => html`${notice({ kind: "bad", text: t("error.unanswered") })}
   <div class="actions">${button(t("vote.stopped.again"), { kind: "main", onClick: () => location.reload() })}</div>`;
 
 /** The short address of a letter names no election: the code finds it. */

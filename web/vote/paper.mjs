@@ -1,7 +1,7 @@
 // One voter's ballot, from the first mark to the verified receipt: what the booth and a meeting's page share.
 
 import { NoAnswer } from "../lib/client/nodes.mjs";
-import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
+import { api, explain, isMissingModule, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
 import { loadChoices, orderSeedOf, removeChoices, saveChoices } from "./choices.mjs";
 
@@ -298,7 +298,7 @@ export class Paper {
  * Whether the same bytes may still get through: no answer, or a module of the page that did not load.
  * @returns {error is NoAnswer}
  */
-export const mayPass = (error) => error instanceof NoAnswer || error instanceof TypeError;
+export const mayPass = (error) => error instanceof NoAnswer || isMissingModule(error);
 
 /** After some seconds, or as soon as the browser finds the network again. */
 export const online = (seconds) =>

@@ -22,7 +22,7 @@ export class Refused extends Error {
 
 /** Nothing was settled: what was asked may be done or not. The same request may go to any node, again and again. */
 export class NoAnswer extends Error {
-  /** Whether the connection failed. Otherwise a node was reached, but could not help. */
+  /** Whether the connection failed. Otherwise a node took too long, or could not help. */
   isOffline = false;
 
   /** @param {number} waitS Seconds to wait before asking again; 0 where nobody said. */
@@ -32,8 +32,10 @@ export class NoAnswer extends Error {
   }
 }
 
-/** Makes the NoAnswer for a failed connection. @param {string} message */
-export const noConnection = (message) => Object.assign(new NoAnswer(message), { isOffline: true });
+/** Throws the NoAnswer for a transfer that has failed or run out of time. @param {Error} error @returns {never} */
+export function failTransfer({ name, message }) {
+  throw Object.assign(new NoAnswer(message), { isOffline: !["AbortError", "TimeoutError"].includes(name) });
+}
 
 /** The nodes show what cannot be, or what they cannot prove. Stop, and tell the voter. */
 export class Untrusted extends Error {
@@ -145,7 +147,7 @@ async function sendTo(node, path, options, limitMs) {
   try {
     response = await fetch(node + path, { ...ALONE, signal: timeLimit(limitMs), ...options });
   } catch (error) {
-    throw noConnection(error.message); // A browser does not tell a page why.
+    failTransfer(error);
   }
   if (response.ok || response.status === 304) return withCheckedBody(response);
   const problem = await response.json().catch(() => ({})); // From something in between, it may be anything.
@@ -167,7 +169,7 @@ export async function* serverSentEvents(response) {
   const decoder = new TextDecoder();
   let rest = "";
   for (;;) {
-    const { done, value } = await reader.read().catch((error) => Promise.reject(noConnection(error.message)));
+    const { done, value } = await reader.read().catch(failTransfer);
     if (done) return;
     const blocks = (rest + decoder.decode(value, { stream: true })).split("\n\n");
     rest = blocks.pop();
@@ -179,7 +181,7 @@ export async function* serverSentEvents(response) {
 function withCheckedBody(response) {
   for (const method of ["text", "arrayBuffer", "blob"]) {
     const read = response[method];
-    response[method] = () => read.call(response).catch((error) => Promise.reject(noConnection(error.message)));
+    response[method] = () => read.call(response).catch(failTransfer);
   }
   response.json = () => jsonOf(response);
   return response;

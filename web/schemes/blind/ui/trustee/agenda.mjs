@@ -17,7 +17,7 @@ export function agendaView(sitting) {
   return html`
     <p class="soft">${parts("trustee.for", { name: asWritten(own.name) })}</p>
     <h1><bdi>${meeting.title}</bdi></h1>
-    ${sitting.isLive ? nothing : notice({ kind: "warn", text: t("error.offline") })}
+    ${sitting.isLive ? nothing : notice({ kind: "warn", text: t("error.unanswered") })}
     ${sitting.said ? notice({ kind: "warn", text: sitting.said }) : nothing}
     ${sitting.doubt ? notice({ kind: "bad", text: sitting.doubt }) : nothing} ${sitting.problems()}
     ${isDone ? notice({ kind: "good", title: t("trustee.done") }) : sitting.ring ? due(sitting) : opening(sitting)}
