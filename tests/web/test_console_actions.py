@@ -5,6 +5,7 @@ import json
 import pytest
 from playwright.async_api import expect
 
+from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
 from tests.stories.console import change
 from tests.stories.people import confirm, press, says
@@ -13,10 +14,10 @@ from tests.support.drafting import Committee, contest
 from tests.support.mix_town import open_mixnet
 from tests.support.nominating import NAMES, Society
 from tests.support.pages.club import club as club
-from tests.support.pages.codes import drafted, give_file, list_with_code_file, make_file
+from tests.support.pages.codes import drafted, give_file, list_with_code_file
+from tests.support.town import FRUIT
 from tests.support.waiting import until
 from tests.web.controls import choose_from_menu
-from tests.web.list_table import leave_table
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
@@ -90,15 +91,14 @@ async def test_an_attachment_is_removed(console, committee):
     assert not (await vote.get())["attachments"]
 
 
-async def test_a_draft_gets_a_new_code_file(console):
+async def test_a_draft_gives_up_its_code_file(console):
     coded = await Coded.drafted(console.town, "both", ("ada@example.org",))
-    old_key = (await coded.ask("GET"))["organiser_key"]
     async with console.at(f"{b64(coded.id)}/voters") as sue:
         await sue.page.click("#change-way")
         await press(sue.page, "Use a new code file")
         await confirm(sue.page, "Use a new code file")
-        await make_file(sue.page)
-    assert (await coded.ask("GET"))["organiser_key"] not in ("", None, old_key)
+        await expect(sue.page.locator("#way")).not_to_contain_text("Use a new code file")
+    assert not (await coded.ask("GET"))["organiser_key"]
 
 
 async def test_the_trustees_in_a_file_are_invited(console):
@@ -203,9 +203,22 @@ async def test_a_new_list_takes_a_voter_off_an_open_roll_with_codes(console, clu
     async with console.at(f"{b64(election)}/voters") as sue:
         await sue.page.get_by_role("button", name="Add a list").click()
         await sue.page.fill("#roll", "Number;Name\n7000;Zofia Quist0\n7001;Zofia Quist1")
-        await leave_table(sue.page)
+        await press(sue.page, "Compare with the roll")
         await give_file(sue.page, file)
         await press(sue.page, "Replace the roll")
         await confirm(sue.page, "Replace the roll")
         await says(sue.page, "Taken off: 1.")
     assert (await coded.ask("GET"))["roll_size"] == 2
+
+
+async def test_the_code_file_signs_that_a_proxy_is_taken_back(console):
+    town = console.town
+    election = await town.organiser.draft("Fruit", [FRUIT], proxies=1, closes_at=in_days(2).isoformat())
+    coded, file = await list_with_code_file(town, election)
+    await Organiser(town.organiser_account.api, coded.key).proxies(coded.id).record(*map(b64, coded.voters[:2]))
+    await coded.open()
+    async with console.at(f"{b64(coded.id)}/proxies") as sue:
+        await press(sue.page, "Take back")
+        await give_file(sue.page, file)
+        await says(sue.page, "The proxy is taken back.")
+    assert (await coded.ask("GET", "/proxies"))["proxies"] == []

@@ -3,7 +3,6 @@
 import pytest
 from playwright.async_api import expect
 
-from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64
 from tests.stories.people import confirm, press, says
 from tests.support.drafting import Committee, Vote, contest
@@ -146,19 +145,6 @@ async def test_somebody_without_the_role_signs_out_to_use_another_address(pages,
             await press(phone, "Use another address")
         assert (await logout.value).ok
         await expect(phone.locator("#email")).to_be_visible()
-
-
-async def test_the_code_file_signs_that_a_proxy_is_taken_back(console):
-    town = console.town
-    chair = await town.organiser.call_meeting("Meeting", proxies=1)
-    coded, file = await list_with_code_file(town, chair.meeting)
-    await Organiser(town.organiser_account.api, coded.key).proxies(coded.id).record(*map(b64, coded.voters[:2]))
-    await chair.begin()
-    async with console.at(f"{b64(coded.id)}/proxies") as sue:
-        await press(sue.page, "Take back")
-        await give_file(sue.page, file)
-        await says(sue.page, "The proxy is taken back.")
-    assert (await coded.ask("GET", "/proxies"))["proxies"] == []
 
 
 async def test_the_code_file_signs_a_show_of_hands(console):
