@@ -51,7 +51,7 @@ class PicturedChoir(Choir):
         await page.evaluate("document.activeElement.blur(), scrollTo(0, 0)")
         await page.evaluate("for (const field of document.querySelectorAll('textarea')) field.scrollTop = 0")
         await page.mouse.move(0, 0)
-        await page.screenshot(path=FOLDER / f"{name}.png", scale="css")
+        await page.screenshot(path=FOLDER / f"{name}.png", scale="css", full_page=name == "form")
 
 
 def picture_the_choir() -> None:

@@ -3,6 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
+from ballot.ledger.format.base64url import unb64
 from tests.stories.console import add_rule, changing, election_on, move, question, save
 from tests.stories.people import look, press, says
 from tests.support.drafting import Committee, contest
@@ -41,8 +42,10 @@ def test_lists_end_the_nominations_and_have_a_line_each():
     assert run_in_page(FORM + script, "contests") == [[None, 2, 2]]
 
 
-async def test_places_are_pasted_over_a_name_and_ranked_as_things(console):
+async def test_places_are_pasted_over_a_name_and_ranked_but_never_elected(console):
     places = ["Snowdonia", "Dartmoor", "Skye", "The Lakes"]
+    town = console.town
+    voter = await town.voter()
     async with console.at("new/start") as sue:
         page = sue.page
         await page.get_by_role("radio", name="Places").check()
@@ -51,12 +54,18 @@ async def test_places_are_pasted_over_a_name_and_ranked_as_things(console):
         await page.locator("#option-0-0").select_text()
         await page.locator("#option-0-0").evaluate(PASTE, "\n".join(places))
         await page.select_option("#way-0", label="They put them in order")
-        await page.fill("#roll", "ann@walk.example")
+        await page.fill("#roll", voter.account.email)
         await look(page, "things")
         await press(page, "Review")
         await press(page, "Send 1 invitation")
         await page.wait_for_url("**/sent")
-        [ranking] = await questions_on(page, console.town)
+        [ranking] = await questions_on(page, town)
+        election = election_on(page)
+        await town.vote(voter, await voter.fetch_election(unb64(election)), [2, 1])
+        await town.counted(unb64(election))
+        await sue.show(f"{election}/results")
+        await says(page, "Chosen: Skye.")
+        assert "elected" not in (await page.locator("main").text_content()).lower()
     assert (ranking["method"], ranking["options"], ranking["rules"]) == ("irv", places, {"things": True})
 
 
