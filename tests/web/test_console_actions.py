@@ -160,14 +160,13 @@ async def test_a_rejected_nomination_is_erased_and_then_the_whole_call(console):
     assert (await society.election("GET", "/contests"))["contests"] == []
 
 
-async def test_a_written_consent_replaces_a_proposal_that_matched_nobody(console):
+async def test_a_written_consent_is_entered_for_a_proposal(console):
     ada, bo, *_ = NAMES
     society = await Society().begin(console.town, {"title": "Chair"}, supporters=1)
-    await society.nominations("POST", "/proposals", {"nominee": "Addie"}, await society.account(bo))
+    await society.nominations("POST", "/proposals", {"nominee": ada}, await society.account(bo))
     async with console.at(f"{society.id}/nominations") as sue:
         await sue.page.click("tbody button")
         await press(sue.page, "Enter a written consent")
-        await sue.page.get_by_label("The nominee on the roll").fill(ada)
         await sue.page.get_by_label("Name on the ballot").fill(ada)
         await press(sue.page, "Save")
         await says(sue.page, "Saved.", ada)

@@ -8,6 +8,7 @@ from tests.stories.people import confirm, press, says
 from tests.support.drafting import Committee, Vote, contest
 from tests.support.mail import text_of
 from tests.support.pages.booth import give
+from tests.support.pages.chair import annul
 from tests.support.pages.club import PASSPHRASE
 from tests.support.pages.codes import give_file, list_with_code_file
 from tests.support.pages.keys import prepared_keys
@@ -147,19 +148,35 @@ async def test_somebody_without_the_role_signs_out_to_use_another_address(pages,
         await expect(phone.locator("#email")).to_be_visible()
 
 
-async def test_the_code_file_signs_a_show_of_hands(console):
-    town = console.town
+async def motion_with_codes(town):
+    """Returns the desk's route, the vote that waits there, and the code file."""
     chair = await town.organiser.call_meeting("Meeting")
     coded, file = await list_with_code_file(town, chair.meeting)
     vote = await chair.add_vote(motion("Buy a boat?"))
     await chair.begin()
     for voter in coded.voters:
         await chair.mark(voter, present=True)
-    async with console.at(f"{b64(coded.id)}/room") as sue:
+    return f"{b64(coded.id)}/room", vote, file
+
+
+async def test_the_code_file_signs_a_show_of_hands(console):
+    desk, vote, file = await motion_with_codes(console.town)
+    async with console.at(desk) as sue:
         await press(sue.page, "Show of hands")
         await give_file(sue.page, file)
         await says(sue.page, "Record the hands")
-    assert (await town.organiser.election(vote))["on_paper"] == 3
+    assert (await console.town.organiser.election(vote))["on_paper"] == 3
+
+
+async def test_the_code_file_signs_that_an_open_vote_is_annulled(console):
+    desk, vote, file = await motion_with_codes(console.town)
+    async with console.at(desk) as sue:
+        await sue.page.click("text=Open the vote for 3 members")
+        await give_file(sue.page, file)
+        await says(sue.page, "Close the vote")
+        await annul(sue.page)
+        await says(sue.page, "Open the vote for 3 members")
+    assert (await console.town.organiser.election(vote))["status"] == "cancelled"
 
 
 async def test_a_trustee_reports_her_keys_lost(pages, meeting):

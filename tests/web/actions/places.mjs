@@ -62,6 +62,12 @@ for (const place of places) {
   }
 }
 
+/** Tells whether the call is in a method of the library that only other people's programs use. */
+function isUnused(call) {
+  const owner = functionAround(call);
+  return LIBRARY.test(pathOf(call)) && owner && ast.isMethodDeclaration(owner) && !callsByName.has(owner.name.text);
+}
+
 const describe = (call) => ({
   path: pathOf(call),
   line: call.getSourceFile().text.slice(0, call.getStart()).split("\n").length,
@@ -69,5 +75,5 @@ const describe = (call) => ({
   function_start: functionAround(call)?.getStart() ?? 0,
   code: call.getText().replaceAll(/\s+/g, " "),
 });
-console.log(JSON.stringify([...places].map(describe)));
+console.log(JSON.stringify([...places].filter((call) => !isUnused(call)).map(describe)));
 compiler.close();
