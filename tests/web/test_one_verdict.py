@@ -122,8 +122,9 @@ async def test_after_a_resignation_the_minutes_keep_the_count_that_seated_the_ot
         await minutes_text(town.organiser, election),
         """
         Finn and Ines are elected. | 1. Council | The ballots were counted again without Dan. Those who
-        already held a seat stay in office. Finn takes the place of Dan. | Dan resigned. | The count below gave the seats.
-        Elected without reaching the quota, because no rival was left: Ines. | left out of this count 5 Total 9
+        already held a seat stay in office. Finn takes the place of Dan. | The count below gave the seats.
+        Elected without reaching the quota, because no rival was left: Ines. | Dan resigned. The reason
+        left out of this count 5 Total 9
         Annex: other counts | This was the first count. | counted again without Dan.
         Before the ruling on Dan, the seats had gone to Dan and Ines. Finn was passed over
         """,
