@@ -9,8 +9,10 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import b64, unb64
 from tests.stories.console import SEND, adding, change, done, retype
 from tests.stories.console import question as summary_of
+from tests.stories.people import press, says
 from tests.support.pages.club import Club
 from tests.support.pages.editor import look
+from tests.support.town import FRUIT
 from tests.web.console import Console
 from tests.web.controls import choose_from_menu
 from tests.web.shots import Pages
@@ -189,3 +191,17 @@ async def test_dates_say_when_the_result_is_published_and_readers_for_whom(club,
             assert (saved["count_waits"], bool(saved["counts_at"]), saved["audience"]) == settings
             await sue.show(f"{name}/dates")
             await expect(page.locator("#publish option:checked")).to_have_text(answer)
+
+
+async def test_a_copy_and_a_file_with_paper_wait_for_the_papers(town, console):
+    original = await town.organiser.draft("Box", [FRUIT], paper=True)
+    file = await town.organiser_account.api.ask("GET", f"/api/elections/{b64(original)}/file")
+    async with console.at(f"{b64(original)}/copy") as sue:
+        page = sue.page
+        await press(page, "Make the copy")
+        await says(page, "The count waits until you enter the paper ballots")
+        await sue.show("")
+        async with page.expect_file_chooser() as chooser:
+            await choose_from_menu(page, "menu", "Open an election file")
+        await (await chooser.value).set_files({"name": "box.json", "mimeType": "application/json", "buffer": file.body})
+        await says(page, "The count waits until you enter the paper ballots")

@@ -74,6 +74,13 @@ export function missing(election) {
 /** Allows paper ballots in a draft. Its count then waits, so that papers which are opened after the deadline still count. */
 export const WITH_PAPER = { paper: true, count_waits: true, counts_at: null };
 
+/**
+ * Returns what a draft made from this election or file needs, so that no paper is shut out at the deadline.
+ * @param {{paper?: boolean, count_waits?: boolean, counts_at?: string | null, meeting?: string | null}} source
+ */
+export const missingPaperWait = ({ paper, count_waits: waits, counts_at: time, meeting }) =>
+  paper && !(waits || time || meeting) ? WITH_PAPER : {};
+
 /** Tells whether its count will wait for the papers. @param {{paper?: boolean, count_waits?: boolean, counts_at?: string | null}} election */
 export const waitsForPapers = ({ paper, count_waits: waits, counts_at: time }) => Boolean(paper && waits && !time);
 

@@ -10,7 +10,7 @@ import { inAWeek } from "../clock.mjs";
 import { patiently } from "../codes/acts.mjs";
 import { Component } from "../component.mjs";
 import { Form } from "../form.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
+import { holdsTheOnlyKey, missingPaperWait } from "../next.mjs";
 import { undecidedQuestions } from "../result/next-round.mjs";
 import { asList, canListVoters, votersOf } from "../roll/earlier-voters.mjs";
 import { address, NEW } from "../route.mjs";
@@ -22,7 +22,8 @@ import { keep, keepList, kept } from "./keep.mjs";
 export async function draftFrom(desk, what, fields) {
   const { closes_at: closes } = desk.election;
   const dates = closes && Date.parse(closes) <= Date.now() ? { closes_at: inAWeek() } : {};
-  const { id } = await patiently(`${desk.path}/${what}`, { ...fields, ...dates }); // A long roll takes a while.
+  const body = { ...fields, ...dates, ...missingPaperWait(desk.election) };
+  const { id } = await patiently(`${desk.path}/${what}`, body); // A long roll takes a while.
   location.hash = address(id, "summary");
 }
 

@@ -9,6 +9,7 @@ import { inAWeek } from "../clock.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
+import { missingPaperWait } from "../next.mjs";
 import { address } from "../route.mjs";
 import { keepFileWarnings } from "./file-warnings.mjs";
 import { jsonFault } from "./json-fault.mjs";
@@ -47,7 +48,7 @@ function read(text) {
   if (Date.parse(fields.opens_at) <= Date.now()) fields.opens_at = null;
   if (Date.parse(fields.closes_at) <= Date.now()) fields.closes_at = inAWeek();
   if (Date.parse(fields.counts_at) <= Date.now()) Object.assign(fields, { count_waits: true, counts_at: null });
-  return { fields, trustees };
+  return { fields: { ...fields, ...missingPaperWait(fields) }, trustees };
 }
 
 export class FromFile extends Component {
