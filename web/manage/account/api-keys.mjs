@@ -78,7 +78,7 @@ export class Screen extends Component {
     const content = html`<div class="card"><h2>${t("apikeys.new")}</h2>
       ${form.field("name", { label: t("apikeys.name"), hint: t("apikeys.name.hint"), maxlength: 100 })}
       ${radios(form, "scope", "apikeys.scope", SCOPES)} ${form.field("days", { label: t("apikeys.lifetime"), options })}
-      ${button(t("apikeys.create"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
+      ${button(t("apikeys.create"), { kind: "main", type: "submit" })}</div>`;
     return form.view(content, ({ name, scope, days }) => {
       if (!name.trim()) return form.refuse("name", t("apikeys.name.missing"));
       const expires = new Date(Date.now() + Number(days) * DAY_MS).toISOString();

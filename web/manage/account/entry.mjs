@@ -51,7 +51,7 @@ export class Entry {
     const words = { label: t("manage.first.email"), hint: t("manage.first.hint") };
     const content = html`${form.field("email", { ...words, type: "email", autocomplete: "email", inputmode: "email" })}
       ${desk.problems()}
-      <div class="actions">${button(t("manage.first.go"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
+      <div class="actions">${button(t("manage.first.go"), { kind: "main", type: "submit" })}</div>`;
     return html`<h1>${t("manage.first")}</h1><p class="lead">${t("manage.first.text")}</p>
       ${form.view(content, async ({ email }) => (await desk.try(() => this.#enter(email.trim()))) && this.onDone())}`;
   }

@@ -30,7 +30,7 @@ export class Screen extends Component {
     const content = html`<div class="card">
       ${form.field("email", { label: t("handover.email"), type: "email", inputmode: "email" })}
       <p class="small soft">${t("handover.stays")}</p> ${desk.problems()}
-      <div class="actions">${button(t("handover.go"), { kind: "main", type: "submit", busy: desk.busy })}</div></div>`;
+      <div class="actions">${button(t("handover.go"), { kind: "main", type: "submit" })}</div></div>`;
     return html`<p class="lead">${t("handover.text")}</p>${form.view(content, ({ email }) => this.#confirm(email.trim()))}`;
   }
 

@@ -86,8 +86,8 @@ export class Screen extends Component {
       ${unaddressed ? html`<p>${t("letters.unaddressed", { count: unaddressed })}</p>` : nothing}
       <p class="soft">${t("letters.secret")}</p>
       <div class="actions">
-        ${button(t("letters.print", { count: ream.length }), { kind: "main", busy: desk.busy, onClick: print })}
-        ${button(t("letters.merge"), { busy: desk.busy, onClick: () => desk.try(async () => saveForMerge(desk, await this.#current(wanted, kind))) })}
+        ${button(t("letters.print", { count: ream.length }), { kind: "main", onClick: print })}
+        ${button(t("letters.merge"), { onClick: () => desk.try(async () => saveForMerge(desk, await this.#current(wanted, kind))) })}
       </div>
     </section>`;
   }

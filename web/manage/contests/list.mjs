@@ -100,7 +100,7 @@ export class Screen extends Component {
   }
 
   actions() {
-    return html`${button(t("save"), { kind: "main", type: "submit", busy: this.desk.busy })}`;
+    return html`${button(t("save"), { kind: "main", type: "submit" })}`;
   }
 
   /** The buttons below the question's own fields. @param {() => void} _done @returns {unknown} */

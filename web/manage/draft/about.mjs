@@ -27,7 +27,7 @@ export class Screen extends Component {
         ${textField(desk, "title")} ${textField(desk, "organised_by")} ${textField(desk, "contact")}
         ${textField(desk, "description", { lines: true, maxlength: 5000 })}
         ${languageField(desk)} ${audienceField(desk)} ${desk.problems()}
-        <div class="actions">${button(t("save"), { kind: "main", type: "submit", busy: desk.busy })}</div>
+        <div class="actions">${button(t("save"), { kind: "main", type: "submit" })}</div>
       </form>
       ${id === NEW ? deleting(desk) : nothing}
     `;

@@ -44,7 +44,7 @@ export class Screen extends Component {
       ${count ? checkbox("copy-voters", t("copy.voters", { count }), form.values.voters, (voters) => form.set({ voters })) : nothing}
       ${trustees.some(({ node }) => !node) ? html`<p>${t(holdsTheOnlyKey(desk.election) ? "own.copy" : "copy.trustees")}</p>` : nothing}
       ${keptDocuments(desk.election)} ${desk.problems()}
-      <div class="actions">${button(t("copy.go"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
+      <div class="actions">${button(t("copy.go"), { kind: "main", type: "submit" })}</div>`;
     const submit = async ({ voters }) => (await this.#copy(form.text("title"), voters)) && form.clear();
     return html`<h1>${t("stage.copy")}</h1>
       <p class="lead">${t(isQuestion ? "copy.text.question" : "copy.text")}</p>

@@ -39,7 +39,7 @@ export class Screen extends Component {
         ${this.#when("opens_at", dayAfter(Date.now()))} ${this.#when("closes_at", inAWeek())}
         ${closesFarAway(desk.draft) ? notice({ kind: "warn", text: t("dates.far", { year: yearOf(desk.draft.closes_at) }) }) : nothing}
         ${this.#publishing()} ${this.#zone()} ${desk.problems()}
-        <div class="actions">${button(t("save"), { kind: "main", type: "submit", busy: desk.busy })}</div>
+        <div class="actions">${button(t("save"), { kind: "main", type: "submit" })}</div>
       </form>
     `;
   }

@@ -12,6 +12,6 @@ export class Screen extends Component {
     const { desk } = this;
     return html`<h1>${t("summary.documents")}</h1>
       <div class="card">${attachmentFields(desk)}</div> ${desk.problems()}
-      <div class="actions">${button(t("onward"), { kind: "main", busy: desk.busy, onClick: () => desk.go("summary") })}</div>`;
+      <div class="actions">${button(t("onward"), { kind: "main", onClick: () => desk.go("summary") })}</div>`;
   }
 }

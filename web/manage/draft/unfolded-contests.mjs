@@ -32,7 +32,7 @@ export class UnfoldedContests extends ContestList {
   /** @override */
   actions() {
     const { desk } = this;
-    return html`${button(t("simple.review"), { kind: "main", type: "submit", busy: desk.busy })}
+    return html`${button(t("simple.review"), { kind: "main", type: "submit" })}
       <a href=${desk.addressOf("live")} @click=${() => desk.discard()}>${t("reissue.back")}</a>`;
   }
 

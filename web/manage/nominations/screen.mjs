@@ -106,7 +106,7 @@ export class Screen extends Component {
 
   /** @param {Action} action @param {"main" | "plain"} [kind] */
   #button = (action, kind = "plain") =>
-    button(t(`nominations.${action.label}`), { kind, busy: this.desk.busy, onClick: () => this.#act(action) });
+    button(t(`nominations.${action.label}`), { kind, onClick: () => this.#act(action) });
 
   /** @param {string} screen @param {string} label */
   #link = (screen, label, kind = "main") =>
@@ -140,7 +140,7 @@ export class Screen extends Component {
     const others = actions.filter((action) => action !== main).map((action) => this.#button(action));
     const content = html`${view()} ${this.desk.problems()}
       <div class="actions">
-        ${main ? button(t(`nominations.${main.label}`), { kind: "main", type: "submit", busy: this.desk.busy }) : nothing}
+        ${main ? button(t(`nominations.${main.label}`), { kind: "main", type: "submit" }) : nothing}
         ${others} ${this.#list?.call.closes_at ? this.#button({ label: "back" }) : nothing}
       </div>`;
     return html`${screenTitle(this.desk, t(`nominations.${title}`))}${done}${form.view(content, () => main && this.#act(main))}`;

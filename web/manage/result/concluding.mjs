@@ -74,16 +74,15 @@ export class Screen extends Component {
   }
 
   #nextStep() {
-    const { busy } = this.desk;
     if (this.#step === "conclude") {
-      const conclude = button(t("conclude"), { kind: "main", busy, onClick: () => this.#confirm() });
+      const conclude = button(t("conclude"), { kind: "main", onClick: () => this.#confirm() });
       return nextStep(t("results.next.conclude"), t("conclude.text"), conclude);
     }
     if (this.#step === "tell") {
-      const tell = button(t("results.members"), { kind: "main", busy, onClick: this.#tell });
+      const tell = button(t("results.members"), { kind: "main", onClick: this.#tell });
       return nextStep(t("results.next.tell"), `${t("results.committee_only")} ${t("results.next.tell.text")}`, tell);
     }
-    const print = button(t("results.print"), { kind: "main", busy, onClick: this.#minutes.print });
+    const print = button(t("results.print"), { kind: "main", onClick: this.#minutes.print });
     return nextStep(
       t("results.next.print"),
       t(this.#isTold ? "results.members.told" : "results.committee_only"),

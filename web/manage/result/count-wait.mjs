@@ -26,5 +26,5 @@ export function heldCount(desk) {
   const onYes = () => desk.try(async () => desk.take(await act(desk, "count")));
   const onClick = () =>
     confirmStep(desk, { title: t("count.start.title"), text: text.join(" "), yes: t("count.start"), onYes });
-  return html`${status}<p>${button(t("count.start"), { kind: time ? "plain" : "main", busy: desk.busy, onClick })}</p>`;
+  return html`${status}<p>${button(t("count.start"), { kind: time ? "plain" : "main", onClick })}</p>`;
 }

@@ -54,7 +54,7 @@ export class GivingUp extends Component {
       ${form.field("reason", { label: t("giveup.reason"), hint: t("giveup.reason.hint"), lines: true, maxlength: 1000 })}
       ${notice({ kind: "warn", text: t("giveup.text") })}
       <div class="actions">
-        ${button(t("giveup"), { kind: "main", busy: desk.busy, onClick: check })} ${button(t("live.keep"), { onClick: this.dialog.close })}
+        ${button(t("giveup"), { kind: "main", onClick: check })} ${button(t("live.keep"), { onClick: this.dialog.close })}
       </div>`;
   }
 }

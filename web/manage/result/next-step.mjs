@@ -51,7 +51,7 @@ export function furtherRoundStep(desk, results, openRulings, reread) {
   return nextStep(title, t(`second.text${kind}`), [
     hasSeveral(results) ? html`<p><strong>${asWritten(subjects.join(" · "))}</strong></p>` : nothing,
     roundFields(desk, id, results),
-    meeting || mayDraft() ? button(label, { kind: "main", busy: desk.busy, onClick }) : html`<p>${t("second.ask")}</p>`,
+    meeting || mayDraft() ? button(label, { kind: "main", onClick }) : html`<p>${t("second.ask")}</p>`,
     ruling,
   ]);
 }

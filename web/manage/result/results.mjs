@@ -147,7 +147,7 @@ export class Screen extends Component {
   #nextStep() {
     const { desk } = this;
     /** @param {string} label @param {() => unknown} onClick */
-    const main = (label, onClick) => button(t(label), { kind: "main", busy: desk.busy, onClick });
+    const main = (label, onClick) => button(t(label), { kind: "main", onClick });
     switch (this.#step) {
       case "ruling":
         return nextStep(t("results.next.tie"), t("results.next.tie.text"), main("rulings.tie", this.#rulings.open));

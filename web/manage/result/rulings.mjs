@@ -148,7 +148,7 @@ export class Rulings {
         ${ruling.tie ? this.#tied(ruling.tie, ruling.lists) : nothing}
         ${ruling.freesSeat ? newVote : nothing} ${reason}
         ${this.#preview ? notice({ kind: "warn", title: t("rulings.preview.title"), text: this.#preview }) : nothing}
-        <div class="actions">${button(t(this.#preview ? "rulings.record" : "rulings.preview"), { kind: "main", type: "submit", busy: this.desk.busy })}</div>
+        <div class="actions">${button(t(this.#preview ? "rulings.record" : "rulings.preview"), { kind: "main", type: "submit" })}</div>
       </form>
     `;
   }

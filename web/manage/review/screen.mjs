@@ -223,7 +223,7 @@ export class Screen extends Component {
     const secondary = this.#isOpened ? live : trial;
     if (obstacle) return actionBar({ title: t("review.not_ready"), actions: [secondary, obstacle.action ?? nothing] });
     const { title, text } = sending.consequences();
-    const send = button(sending.label, { kind: "main", type: "submit", busy: desk.busy, describedBy: "final" });
+    const send = button(sending.label, { kind: "main", type: "submit", describedBy: "final" });
     return actionBar({ title: html`<span id="final">${title}</span>`, text, actions: [secondary, send] });
   }
 

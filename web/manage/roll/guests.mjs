@@ -68,7 +68,7 @@ export class Guests extends Component {
       ${form.field("name", { label: t("agenda.guest.name") })}
       ${mayAdd ? form.field("email", { label: t("agenda.guest.email"), type: "email", hint: t("agenda.guest.email.hint") }) : nothing}
       ${desk.problems()}
-      <div class="actions">${button(t("agenda.guest.save"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
+      <div class="actions">${button(t("agenda.guest.save"), { kind: "main", type: "submit" })}</div>`;
     const save = async () => (await this.#change(() => this.#add())) && closeDialog(DIALOG);
     const title = t("agenda.guest.add");
     return html`<p>${button(title, { id: "add-guest", onClick: () => openDialog(DIALOG) })}</p>

@@ -106,21 +106,19 @@ export class ListUpload {
   #actions() {
     const { changes, isReplacement } = this.comparison;
     if (!changes) return nothing;
-    const { busy } = this.desk;
     const [added, changed, removed] = [changes.add.length, changes.change.length, changes.remove.length];
     const newcomers = this.comparison.withFreeNumbers(changes.add);
     /** @param {string} key @param {"main" | "plain"} kind */
     const add = (key, kind) =>
       button(t(newcomers.length ? key : "compare.keep", { count: newcomers.length }), {
         kind,
-        busy,
         onClick: () => this.#send({ ...changes, add: newcomers, change: [], remove: [] }),
       });
     if (!changed && !removed) return html`<div class="actions">${add("voters.send", "main")}</div>`;
     const [title, text] = [t("compare.replace.title"), t("compare.replace.text", { added, changed, removed })];
     const step = { title, text, yes: t("compare.replace"), no: t("cancel"), onYes: () => this.#send(changes) };
     /** @param {"main" | "plain"} kind */
-    const replace = (kind) => button(step.yes, { kind, busy, onClick: () => confirmStep(this.desk, step) });
+    const replace = (kind) => button(step.yes, { kind, onClick: () => confirmStep(this.desk, step) });
     return html`<div class="actions">
         ${isReplacement ? [replace("main"), add("compare.only", "plain")] : [add("voters.send", "main"), replace("plain")]}
       </div>`;

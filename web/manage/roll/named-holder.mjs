@@ -80,7 +80,7 @@ export class NamedHolder {
     }
     const onClick = () => this.change("proxies.saved", () => api.post(`${this.#path}/agreement`, {}));
     return html`<p>${t("proxies.named_holder.own")}</p>
-      <p>${button(t("proxies.named_holder.agree"), { kind: "main", busy: this.desk.busy, onClick })}</p>`;
+      <p>${button(t("proxies.named_holder.agree"), { kind: "main", onClick })}</p>`;
   }
 
   /** @param {ProxyList} list @param {Schemas["NamedHolderView"]} holder @param {string} name */
@@ -125,7 +125,7 @@ export class NamedHolder {
     const content = html`${members.searchField(t("proxies.named_holder.who"), t("proxies.named_holder.who.hint"))}
       ${members.rows(this.#roll, row, isListed)}
       ${form.field("cap", { label: t("proxies.cap"), hint: t("proxies.named_holder.cap.hint"), inputmode: "numeric" })}
-      ${button(t("proxies.named_holder.save"), { kind: "main", type: "submit", busy: desk.busy })}`;
+      ${button(t("proxies.named_holder.save"), { kind: "main", type: "submit" })}`;
     return form.view(content, () => this.#save(list, chosen));
   }
 

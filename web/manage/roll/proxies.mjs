@@ -74,7 +74,7 @@ export class Screen extends Component {
       return this.#change("proxies.saved", () => saveCap(desk, cap).then(() => form.clear()), CAP_REFUSALS);
     };
     const content = html`${form.field("cap", { label: t("proxies.cap"), hint: t("proxies.cap.hint"), inputmode: "numeric", value })}
-      ${button(t("proxies.save"), { kind: this.#shown.most || desk.meeting ? "plain" : "main", type: "submit", busy: desk.busy })}`;
+      ${button(t("proxies.save"), { kind: this.#shown.most || desk.meeting ? "plain" : "main", type: "submit" })}`;
     return html`<div class="card">${form.view(content, save)}</div>`;
   }
 

@@ -74,7 +74,7 @@ export class ProxyEntry {
       ${form.field("member", { label: t("proxies.member"), hint: t("proxies.named") })}
       ${form.field("holder", { label: t("proxies.holder"), value: holder })}
       ${this.#instructions(preset?.id ?? holder, holder.trim() || t("proxies.answers.holder"))}
-      ${button(t("proxies.add"), { kind: "main", type: "submit", busy: desk.busy })}`;
+      ${button(t("proxies.add"), { kind: "main", type: "submit" })}`;
     return html`<div class="card">${form.view(content, record)}</div>`;
   }
 
@@ -162,7 +162,7 @@ export class ProxyEntry {
       (await this.change("proxies.answers.saved", () => answers.save(proxy))) && dialog.close();
     const warning = proxy.instructed ? notice({ kind: "warn", text: t("proxies.answers.replaces") }) : nothing;
     const content = () => html`${warning} ${answers.view(this.#memberCalled(proxy.member.id), holder)}
-      <p>${button(t(proxy.instructed ? "proxies.answers.replace" : "proxies.save"), { kind: "main", busy: desk.busy, onClick })}</p>`;
+      <p>${button(t(proxy.instructed ? "proxies.answers.replace" : "proxies.save"), { kind: "main", onClick })}</p>`;
     return dialog.view(t("proxies.answers.of", { name: nameIn(desk.codes.file, proxy.member) }), content);
   }
 }

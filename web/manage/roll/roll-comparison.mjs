@@ -194,7 +194,7 @@ export class RollComparison {
     if (!this.#attempt && desk.election.roll_size <= MAX_COMPARED_UNASKED && !lacksNames(desk))
       this.#load().then(update, update);
     if (this.#attempt && !this.#attempt.hasFailed) return progress({ label: t("compare.reading") });
-    return html`<p>${button(t("compare.go"), { kind: "main", busy: desk.busy, onClick: () => desk.try(() => this.#load()) })}</p>`;
+    return html`<p>${button(t("compare.go"), { kind: "main", onClick: () => desk.try(() => this.#load()) })}</p>`;
   }
 
   /** @template T @param {string} name @param {T[]} items @param {boolean} isOpen @param {(item: T) => unknown} line */

@@ -87,7 +87,7 @@ export class VoterForm {
     const form = this.#formOf();
     const distinct = checkbox("distinct", t("compare.another"), false, (isTicked) => (this.#isDistinct = isTicked));
     const content = html`${this.#fields(form, true)} ${this.#isInDoubt ? distinct : nothing}
-      ${button(t("person.add"), { type: "submit", busy: this.desk.busy })}`;
+      ${button(t("person.add"), { type: "submit" })}`;
     // An answer about one person does not hold for the next.
     const onInput = (/** @type {Event} */ { target }) => {
       if (/** @type {HTMLInputElement} */ (target).name !== "distinct") this.#isInDoubt = this.#isDistinct = false;
@@ -123,9 +123,9 @@ export class VoterForm {
     const savingSends = mayMail && hasOtherAddress && form.text("email") && voter.status !== "added";
     const content = () => html`${mayCorrect ? this.#fields(form, isDraft) : nothing}
       <div class="actions">
-        ${mayCorrect ? button(t(savingSends ? "roll.save_and_send" : "save"), { type: "submit", busy: desk.busy }) : nothing}
-        ${mayMail && !hasOtherAddress ? button(t(voter.status === "added" ? "roll.invite" : "roll.mail"), { busy: desk.busy, onClick: mail }) : nothing}
-        ${mayRemove ? button(t("roll.remove"), { busy: desk.busy, onClick: () => confirmStep(desk, removal) }) : nothing}
+        ${mayCorrect ? button(t(savingSends ? "roll.save_and_send" : "save"), { type: "submit" }) : nothing}
+        ${mayMail && !hasOtherAddress ? button(t(voter.status === "added" ? "roll.invite" : "roll.mail"), { onClick: mail }) : nothing}
+        ${mayRemove ? button(t("roll.remove"), { onClick: () => confirmStep(desk, removal) }) : nothing}
       </div>`;
     if (isOpen) return [toggle, form.view(content(), () => this.#save(form, voter, isDraft))];
     return [toggle, isUnsaved(form) ? html`<span class="tag warn">${t("roll.unsaved")}</span>` : nothing];

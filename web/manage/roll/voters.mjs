@@ -135,7 +135,7 @@ export class Screen extends Component {
 
   #saveButton() {
     const { desk } = this;
-    const save = button(t("reuse.list.save"), { busy: desk.busy, onClick: () => desk.try(() => saveRoll(desk)) });
+    const save = button(t("reuse.list.save"), { onClick: () => desk.try(() => saveRoll(desk)) });
     return html`<div class="actions no-print">${save}</div>`;
   }
 
@@ -143,8 +143,8 @@ export class Screen extends Component {
     const { desk } = this;
     const printAll = async () => (await desk.try(() => this.roll.load(Infinity))) && print();
     return html`<div class="actions">
-      ${button(t("attendance.print"), { busy: desk.busy, onClick: printAll })}
-      ${button(t("attendance.save"), { busy: desk.busy, onClick: () => desk.try(() => saveRoll(desk)) })}
+      ${button(t("attendance.print"), { onClick: printAll })}
+      ${button(t("attendance.save"), { onClick: () => desk.try(() => saveRoll(desk)) })}
     </div>`;
   }
 }

@@ -120,7 +120,7 @@ export class ListTable {
         button(t(list.isEditable ? "list.edit" : "voters.other"), { onClick: onLeave }),
         button((list.voters.length && label) || t("list.continue"), {
           kind: "main",
-          busy: desk.busy || isChecking,
+          busy: isChecking,
           onClick: goOn,
         }),
       ],
