@@ -8,8 +8,8 @@ from tests.stories.console import add_rule, changing, election_on, move, questio
 from tests.stories.people import look, press, says
 from tests.support.drafting import Committee, contest
 from tests.support.page_modules import run_in_page
+from tests.support.pages.editor import PASTE
 from tests.web.console import signed_in
-from tests.web.test_list_editor import PASTE
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 

@@ -6,15 +6,11 @@ from playwright.async_api import expect
 from tests.stories.people import look
 from tests.support.drafting import Committee, contest
 from tests.support.page_modules import run_in_page
+from tests.support.pages.editor import PASTE
 from tests.web.shots import flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
-PASTE = """(input, text) => {
-  const clipboardData = new DataTransfer();
-  clipboardData.setData("text/plain", text);
-  input.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-}"""
 EDITOR = """
     const { byMethod, typedContest, withSeats } = await import("./web/manage/contests/contest.mjs");
     const { faultsOf } = await import("./web/manage/contests/checks.mjs");

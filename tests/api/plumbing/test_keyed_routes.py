@@ -131,6 +131,7 @@ async def nominate(script, committee):
     await script.refuses("decideNomination", verdict, {"reason": "Unsigned."})
     [own] = (await script.refuses("consentToNomination", {"name": "Cy"}, {"name": "Di"}, nominee))["nominations"]
     await script.refuses("proposeNominee", {"nominee": "Ed Lee"}, {"nominee": "Flo Kay"}, nominee)
+    await script.town.caught_up(nominee)
     entries = (await committee.ask("GET", f"/nominations/{draft['id']}"))["nominations"]
     [script.ids["nomination"]] = {row["id"] for row in entries} - {entry["id"], own["id"]}
     await script.refuses("matchProposal", {"member": "Kim Ito"}, {"member": "Lou Ray"})

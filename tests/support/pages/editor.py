@@ -9,6 +9,12 @@ from playwright.async_api import Page
 from tests.stories.people import press
 from tests.web.shots import SIZES, flaws
 
+PASTE = """(input, text) => {
+  const clipboardData = new DataTransfer();
+  clipboardData.setData("text/plain", text);
+  input.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+}"""
+
 
 async def saved(town, page, election):
     await press(page, "Save")

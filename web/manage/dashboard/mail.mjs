@@ -7,7 +7,18 @@ import { locale, moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 
-const KINDS = ["invitation", "reminder", "dates", "notice", "issued", "release", "result", "decision", "cancellation"];
+const KINDS = [
+  "invitation",
+  "reminder",
+  "dates",
+  "notice",
+  "issued",
+  "release",
+  "result",
+  "decision",
+  "conclusion",
+  "cancellation",
+];
 const STATES = ["sent", "queued", "sending", "deferred", "bounced", "unknown"];
 const LOST = ["bounced", "unknown"];
 const MOVING = ["queued", "sending"];
