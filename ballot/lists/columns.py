@@ -164,7 +164,8 @@ def _is_table(rows: list[Row]) -> bool:
 def _as_recipients(rows: list[Row]) -> list[Row]:
     """`Ann Lee a@x.org` and `Ann Lee, a@x.org` become `Ann Lee <a@x.org>`."""
     addressed = [row.text.strip() for row in rows if "@" in row.text]
-    have_names = len(addressed) > 1 and all(" " in text.partition("@")[0] for text in addressed)
+    name_count = sum(" " in text.partition("@")[0] for text in addressed)
+    have_names = name_count > max(1, len(addressed) / 2)
 
     def recipient(row: Row) -> Row:
         has_name = have_names and row.text.strip()[:1].isupper()

@@ -27,6 +27,7 @@ NAMES = {
     f"Given name [Required],Surname [Required],Email [Required]\nIda,Ek,{A}\nJo,Ott,{B}": ["Ida Ek", "Jo Ott"],
     f"Ida Ek {A}\nJo Ott {B} 020 7946 0018": ["Ida Ek", "Jo Ott"],
     f"Ida Ek +44 20 7946 0017 {A}\nJo Ott {B} (202) 555-0143": ["Ida Ek", "Jo Ott"],
+    f"Ida Ek \u2013 {A} \u2013 +44 20 7946 0017\nGus {B}\nc@example.org": ["Ida Ek", "Gus", ""],
     f"Ida Ek (Plot 7), {A}\nJo Ott, {B}": ["Ida Ek (Plot 7)", "Jo Ott"],
     f"Ida Ek (Plot 7), {A}\nJo Ott {B}": ["Ida Ek (Plot 7)", "Jo Ott"],
 }

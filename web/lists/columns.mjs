@@ -76,7 +76,8 @@ function isTable(rows) {
 /** `Ann Lee a@x.org` and `Ann Lee, a@x.org` become `Ann Lee <a@x.org>`. @param {Row[]} rows */
 function asRecipients(rows) {
   const addressed = rows.filter(({ text }) => text.includes("@"));
-  const haveNames = addressed.length > 1 && addressed.every(({ text }) => text.trim().split("@")[0].includes(" "));
+  const nameCount = count(addressed, ({ text }) => text.trim().split("@")[0].includes(" "));
+  const haveNames = nameCount > Math.max(1, addressed.length / 2);
   return rows.map((row) => {
     const found = count(row.cells, Boolean) <= 3 && nameAndAddress(row.text, haveNames && /^\s*\p{Lu}/u.test(row.text));
     return found ? withCell(row, found.name ? `${found.name} <${found.address}>` : found.address) : row;
