@@ -9,6 +9,7 @@ from ...projections.elections import nominations
 from ...projections.results.ballot_sources import read_positions
 from ...reports.catalogue import Catalogue
 from ...reports.document import Cell, TableBlock, TableColumn
+from ...voting.nomination_tables import Nomination
 from ...voting.nominations import Profile
 from ...voting.write_in import normal_form
 from ..signin.permissions import known_election
@@ -23,13 +24,17 @@ class PositionNominations(NamedTuple):
     withdrawn: int
 
 
+def _is_minuted(row: Nomination) -> bool:
+    """Tells whether it was decided or withdrawn. A proposal that ends before anybody consents is no withdrawal."""
+    had_consent = bool(row.saves or row.on_paper)
+    return row.state in ("accepted", "rejected") or (row.state == "withdrawn" and had_consent)
+
+
 async def read_nominations(
     connection: Connection, private: PrivateReader, election: bytes
 ) -> list[PositionNominations]:
     """Leaves out the positions for which nobody was nominated."""
-    rows = [
-        row for row in await nominations.of(connection, election) if row.state in ("accepted", "rejected", "withdrawn")
-    ]
+    rows = [row for row in await nominations.of(connection, election) if _is_minuted(row)]
     if not rows:
         return []
     texts = await nominations.texts(connection, private, rows)

@@ -1,7 +1,10 @@
 """Members hear of a proposal that misspelt them, and of a result that needed no vote."""
 
+from unittest.mock import patch
+
 import pytest
 
+from ballot.ledger.cluster_version import ClusterVersion
 from tests.support.mail import text_of
 from tests.support.nominating import NAMES, Society
 from tests.support.town import refusal
@@ -27,6 +30,21 @@ async def test_the_member_whom_a_proposal_meant_is_asked_to_consent(town):
     assert (await society.nominations("GET", "/own", None, proposer))["nominations"] == []
 
 
+async def test_the_minutes_count_a_withdrawal_but_no_proposal_that_was_passed_on_or_erased(town):
+    society = await Society().begin(town, {"title": "Chair"})
+    member = await society.account(BO)
+    [own] = (await society.nominations("PUT", "/own", {"name": BO}, member))["nominations"]
+    await society.nominations("POST", f"/own/{own['id']}/withdrawal", {}, member)
+    for name in ("Diana P.", "Nobody"):
+        await society.nominations("POST", "/proposals", {"nominee": name}, member)
+    await town.caught_up(member)
+    await society.nominations("POST", f"/entries/{(await society.entry('Diana P.'))['id']}/member", {"member": DI})
+    await society.nominations("DELETE", f"/entries/{(await society.entry('Nobody'))['id']}")
+    await society.nominate(ADA)
+    await society.confirm()
+    assert f'"{ADA}", "0", "1"' in await society.minutes()
+
+
 async def test_a_concluded_result_is_mailed_in_full_and_again_after_a_change(town):
     society = await Society().begin(town, {"title": "Chair"})
     order = {"kind": "conclusion"}
@@ -38,6 +56,8 @@ async def test_a_concluded_result_is_mailed_in_full_and_again_after_a_change(tow
     await society.confirm()
     assert await refusal(society.election("POST", "/mail", order)) == "NotOpen"
     await society.election("POST", "/conclude", {})
+    with patch.object(ClusterVersion, "of", return_value=8):
+        assert await refusal(society.election("POST", "/mail", order)) == "UpgradeNeeded"
     await society.election("POST", "/mail", order)
     await until(mails)
     assert f"without a vote: {ADA}" in mails()[0] and "http" not in mails()[0]

@@ -28,6 +28,12 @@ export function doubleCandidates({ nominations }) {
   return [...new Set(accepted.filter((own) => accepted.some((other) => isSame(own, other))).map(({ name }) => name))];
 }
 
+/** Names the member who was asked to agree, if the proposal calls her something else. @param {Nomination} nomination */
+function matchedMember({ state, name, member }) {
+  if (state !== "proposed" || !member?.name || member.name === name) return nothing;
+  return html`<span class="soft">(${asWritten(member.name)})</span>`;
+}
+
 /** Those that need action come first. @param {List} list @param {(id: string) => void} open */
 export function nominationsTable(list, open) {
   const { positions, order } = list.call;
@@ -37,7 +43,7 @@ export function nominationsTable(list, open) {
     (a, b) => rank(a) - rank(b) || order.indexOf(a.position) - order.indexOf(b.position),
   );
   const rows = sorted.map((own) => [
-    linkButton(asWritten(own.name || t("committee.erased")), () => open(own.id)),
+    html`${linkButton(asWritten(own.name || t("committee.erased")), () => open(own.id))} ${matchedMember(own)}`,
     asWritten(positions[own.position].title),
     html`${stateTag(own, t(stateKey(own, list)))} ${hasDepartures(own, list) ? html`<span class="tag warn">${t("nominations.check")}</span>` : nothing}
       ${isUnmatched(own) ? html`<span class="tag warn">${t("nominations.unmatched.tag")}</span>` : nothing}`,

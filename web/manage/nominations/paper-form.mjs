@@ -46,5 +46,6 @@ export function paperForm(desk, { call, nominations }, id) {
     });
   }
 
-  return { title: known ? "correct" : "paper", form, view, actions: [{ label: "save", run }] };
+  const title = known?.state === "proposed" ? "consented" : "correct";
+  return { title: known ? title : "paper", form, view, actions: [{ label: "save", run }] };
 }

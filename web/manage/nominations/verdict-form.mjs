@@ -73,7 +73,10 @@ export const verdictForm = (id, mayChange) => (desk, list) => {
     await api.post(`${path}/member`, { member }).catch((error) => Promise.reject(refusalAt(error, "member")));
   };
   /** @type {Opener} */
-  const correct = (_, current) => paperForm(desk, current, id);
+  const correct = (_, current) => {
+    if (mayMatch && form.text("member")) throw new Stopped(t("nominations.match.first"), "member");
+    return paperForm(desk, current, id);
+  };
   const accepting = state === "accepted" ? limits.details.length > 0 && "save" : waives ? "waive" : "accept";
   const actions = [
     mayMatch ? { label: "match", run: match } : [],
