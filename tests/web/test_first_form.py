@@ -35,6 +35,11 @@ def test_a_name_survives_every_other_kind_and_joins_no_list_unasked():
     assert run_in_page(FORM + script, "contests") == [True, ["Which?", "plurality", {"ties": "decide"}, ["Ada"]]]
 
 
+def test_a_look_at_party_lists_keeps_the_method():
+    script = 'choose("people").method = "irv"; answer(choose("lists", "people").method);'
+    assert run_in_page(FORM + script, "contests") == ["irv"]
+
+
 def test_lists_end_the_nominations_and_have_a_line_each():
     script = """draft.contests = [withNominations(choose("people"), true)];
         const { nominations, candidates, rules } = choose("motion", "lists");
@@ -62,6 +67,11 @@ async def test_places_are_pasted_over_a_name_and_ranked_but_never_elected(consol
         [ranking] = await questions_on(page, town)
         election = election_on(page)
         await town.vote(voter, await voter.fetch_election(unb64(election)), [2, 1])
+        await town.caught_up()
+        await page.get_by_role("link", name="Correct and send again").click()
+        await page.get_by_role("link", name="Show a notice on the ballot").click()
+        await expect(page.get_by_role("dialog").get_by_label("Notice", exact=True)).to_be_visible()
+        await look(page, "notice-instead")
         await town.counted(unb64(election))
         await sue.show(f"{election}/results")
         await says(page, "Chosen: Skye.")
@@ -129,6 +139,9 @@ async def test_nominations_lead_to_the_call(console):
         await look(page, "nominating")
         await press(page, "Go on")
         await expect(page.locator(".summary > div:has(.tag) dt")).to_have_text(["Nominations"])
+        await look(page, "nominating-summary")
+        await press(page, "Prepare the nominations")
+        await expect(page.get_by_role("button", name="Call for nominations")).to_be_visible()
 
 
 @pytest.mark.extended

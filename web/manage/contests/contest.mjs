@@ -21,7 +21,7 @@ import { defaultTies, withDefaultTies } from "./ties.mjs";
  *   grades: string[], write_ins: number, full_text: string, shuffle: boolean, groups: string[], details: Detail[],
  *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot",
  *   yes_no?: Record<string, any>, nominee?: string, aside?: Contest, hasChosenTies?: boolean,
- *   savedText?: string}} Contest `savedText`: the question about its nominee before it was edited.
+ *   previousMethod?: string, savedText?: string}} Contest `savedText`: the question about its nominee before it was edited.
  *   `aside` is what it was before it became a motion, or stopped being one. `hasChosenTies`: its rule for ties no longer
  *   follows the default.
  * @typedef {"motion" | "people" | "things"} Kind
@@ -145,10 +145,17 @@ export function ofKind(contest, kind) {
   const switched = isAlike
     ? contest
     : { ...other, id, text, full_text, groups, aside: { ...contest, aside: undefined } };
-  const method = hasLists(switched) === (kind === "lists") ? switched.method : usualMethods(switched, kind)[0];
-  const changed = withDefaultTies(switched, byMethod(switched, method));
+  const changed = withDefaultTies(switched, withFittingMethod(switched, kind));
   const things = kind === "things" || undefined;
   return { ...changed, rules: withRules(changed.rules, { ...quorumRules(contest), things }) };
+}
+
+/** Changes between methods with and without lists, back to the earlier one if it still fits. @param {Contest} contest @param {Subject} kind */
+function withFittingMethod(contest, kind) {
+  if (hasLists(contest) === (kind === "lists")) return contest;
+  const methods = usualMethods(contest, kind);
+  const method = methods.find((name) => name === contest.previousMethod) ?? methods[0];
+  return { ...byMethod(contest, method), previousMethod: contest.method };
 }
 
 /** Lets members nominate the candidates, or no longer. Typed names stay. @param {Contest} contest @param {boolean} isOn @returns {Contest} */

@@ -137,7 +137,13 @@ export const isFittedByNodes = ({ nominations, unopposed, if_unopposed: rule, ru
   Boolean(nominations || unopposed || (rule && !rules.things && continues === undefined));
 
 /** Trimmed, and without empty lines. @param {Contest} contest @returns {Contest} */
-export function tidyContest({ aside: _, hasChosenTies: __, savedText: ___, ...contest }) {
+export function tidyContest({
+  aside: _aside,
+  hasChosenTies: _ties,
+  previousMethod: _method,
+  savedText: _text,
+  ...contest
+}) {
   const details = contest.details.map((detail) => ({
     ...detail,
     label: tidyText(detail.label),

@@ -4,7 +4,7 @@
 import { button, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { html, nothing } from "../../ui/page.mjs";
+import { html, nothing, replaceHash } from "../../ui/page.mjs";
 import { menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
 import { Component } from "../component.mjs";
@@ -13,7 +13,7 @@ import { discardedVotesNotice } from "../draft/discarded-votes.mjs";
 import { Form } from "../form.mjs";
 import { keyed } from "../keyed.mjs";
 import { isRunning } from "../next.mjs";
-import { address } from "../route.mjs";
+import { address, readRoute } from "../route.mjs";
 import { mayDraft } from "../stages.mjs";
 import { confirmStep } from "./confirmation.mjs";
 import { candidateOptions, candidatesOf, electsPeople, Withdrawals } from "./withdrawals.mjs";
@@ -49,6 +49,14 @@ export class Corrections extends Component {
     const content = html`<fieldset><legend>${t("correct.what")}</legend>${radioButtons("remedy", menu("correct.what", offered), remedy, choose)}</fieldset>
       ${remedies[remedy] ? remedies[remedy]() : nothing}`;
     return html`<div>${this.dialog.button(t("correct"))}<p class="hint">${t("correct.about")}</p>${this.dialog.view(t("correct"), content)}</div>`;
+  }
+
+  /** Opens the form for a notice if the address asks for it, but not again after a reload. */
+  followAddress() {
+    if (readRoute(location.hash).part !== "notice") return;
+    replaceHash(this.desk.addressOf("live"));
+    this.form.set({ remedy: "notice" });
+    this.dialog.open();
   }
 
   /** Says that the last correction is made. */

@@ -62,6 +62,10 @@ export class Screen extends Component {
     this.#listen();
   }
 
+  onShown() {
+    this.corrections.followAddress();
+  }
+
   /** Reads the mail and the quorums again if votes, corrections or mail have moved. */
   async #refresh() {
     const { status, issued, cast, on_paper: onPaper, roll_size: roll, corrections } = this.desk.election;

@@ -81,8 +81,11 @@ export class Screen extends Component {
     const { desk } = this;
     const copy = mayDraft() && { label: t("stage.copy"), href: desk.addressOf("copy") };
     const mayConclude = needsNoVote(desk.election) && !lacksCandidates(desk.election);
+    const awaitsCall = this.#takesNominations && !desk.election.nominations;
     return html`${fileWarnings(desk.election)} ${this.#rows()} ${this.#extras()} ${desk.problems()}
-      <div class="actions">${button(t("simple.review"), { kind: "main", onClick: () => desk.go("review") })}
+      <div class="actions">
+        ${awaitsCall ? button(t("summary.call"), { kind: "main", onClick: () => desk.go("nominations") }) : nothing}
+        ${button(t("simple.review"), { kind: awaitsCall ? "plain" : "main", onClick: () => desk.go("review") })}
         ${mayConclude ? button(t("conclude.link"), { onClick: () => desk.go("results") }) : nothing}
         ${menuButton({ id: "more", label: t("menu.more"), groups: [[copy, deletingItem(desk)]] })}</div>`;
   }

@@ -24,8 +24,9 @@ export class UnfoldedContests extends ContestList {
   introduction() {
     const { desk } = this;
     const description = textField(desk, "description", { hint: "", lines: true, maxlength: 5000 });
+    const noticeLink = html`<a href=${desk.addressOf("live/notice")}>${t("correct.notice")}</a>`;
     return html`<p class="lead">${t(desk.election.status === "cancelled" ? "reissue.links" : "reissue.runs")}</p>
-      ${discardedVotesNotice(desk.election)}
+      ${discardedVotesNotice(desk.election, noticeLink)}
       ${this.#hasOwnTitle ? textField(desk, "title", { hint: "" }) : nothing} ${desk.election.description ? description : nothing}`;
   }
 
