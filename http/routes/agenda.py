@@ -258,8 +258,7 @@ class Agendas(Routes):
     @route(
         f"POST {ELECTION}/repeat",
         "organiser",
-        "UnknownMeeting BadAgenda MeetingEnded AgendaFull BadDefinition IdempotencyKeyReused DraftChanged "
-        "NoSecondRound",
+        "UnknownMeeting BadAgenda MeetingEnded AgendaFull BadDefinition DraftChanged NoSecondRound",
         status=201,
         appends=True,
     )

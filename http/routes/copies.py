@@ -18,7 +18,7 @@ class Copies(Routes):
     @route(
         f"POST {ELECTION}/copy",
         "organiser",
-        "RoleMissing BadDefinition IdempotencyKeyReused NotADraft NoNames",
+        "RoleMissing BadDefinition NotADraft NoNames",
         status=201,
         appends=True,
         long_body=True,
@@ -75,7 +75,7 @@ class Copies(Routes):
     @route(
         f"POST {ELECTION}/reissue",
         "organiser",
-        "RoleMissing CannotReissue InAMeeting TooLate RollChanged BadDefinition IdempotencyKeyReused NotADraft NoNames "
+        "RoleMissing CannotReissue InAMeeting TooLate RollChanged BadDefinition NotADraft NoNames "
         "RollEmpty KeysNotReady NodeKeysMissing AlreadyOpened TrusteeMissing CodesMissing OriginalChanged "
         "NoSecondRound",
         status=201,

@@ -80,7 +80,7 @@ class Corrections(Routes):
     @route(
         f"POST {ELECTION}/deadline",
         "organiser",
-        "NotOpen NotLater TooLate BadDefinition IdempotencyKeyReused",
+        "NotOpen NotLater TooLate BadDefinition",
         appends=True,
         limited=True,
         example={"closes_at": "2031-06-19T18:00:00+02:00", "mail": True},
@@ -102,7 +102,7 @@ class Corrections(Routes):
     @route(
         f"POST {ELECTION}/notice",
         "organiser",
-        "NotOpen BadDefinition IdempotencyKeyReused",
+        "NotOpen BadDefinition",
         appends=True,
         limited=True,
         example={"text": "The treasurer's report is now on our website."},
@@ -124,7 +124,7 @@ class Corrections(Routes):
     @route(
         f"POST {ELECTION}/withdraw",
         "organiser",
-        "NotOpen TooLate UnknownCandidate AlreadyWithdrawn NotWithdrawn IdempotencyKeyReused",
+        "NotOpen TooLate UnknownCandidate AlreadyWithdrawn NotWithdrawn",
         appends=True,
         limited=True,
         example={"name": "Grace", "mail": True},
@@ -146,7 +146,7 @@ class Corrections(Routes):
     @route(
         f"POST {ELECTION}/statement",
         "organiser",
-        "NotOpen TooLate UnknownCandidate BadDefinition IdempotencyKeyReused",
+        "NotOpen TooLate UnknownCandidate BadDefinition",
         appends=True,
         long_body=True,
         example={"name": "Grace", "text": "I have kept the accounts since 2024."},
@@ -167,7 +167,7 @@ class Corrections(Routes):
     @route(
         f"POST {ELECTION}/give-up",
         "organiser",
-        "NotClosed TooLate Countable BadDefinition IdempotencyKeyReused",
+        "NotClosed TooLate Countable BadDefinition",
         appends=True,
         example={"reason": "Two of the three keys are lost."},
     )

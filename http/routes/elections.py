@@ -67,7 +67,7 @@ class Elections(Routes):
     @route(
         "POST /api/elections",
         "organiser",
-        "BadDefinition BadNomination IdempotencyKeyReused",
+        "BadDefinition BadNomination",
         status=201,
         appends=True,
         long_body=True,
@@ -115,7 +115,7 @@ class Elections(Routes):
     @route(
         f"PATCH {ELECTION}",
         "organiser",
-        "NotADraft DraftChanged BadDefinition IdempotencyKeyReused NoNames ProxyGiven VoteRunning",
+        "NotADraft DraftChanged BadDefinition NoNames ProxyGiven VoteRunning",
         appends=True,
         long_body=True,
         by_limited_key=True,

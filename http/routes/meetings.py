@@ -79,7 +79,7 @@ class Meetings(Routes):
     @route(
         "POST /api/meetings",
         "organiser",
-        "RoleMissing BadDefinition IdempotencyKeyReused MeetingEnded",
+        "RoleMissing BadDefinition MeetingEnded",
         status=201,
         appends=True,
         links="meeting addVote beginMeeting endMeeting addToRoll",
@@ -97,7 +97,7 @@ class Meetings(Routes):
     @route(
         f"POST {MEETING}/copy",
         "organiser",
-        "RoleMissing BadDefinition IdempotencyKeyReused MeetingEnded NotADraft",
+        "RoleMissing BadDefinition MeetingEnded NotADraft",
         status=201,
         appends=True,
         example={"title": "General meeting 2028"},
@@ -193,7 +193,7 @@ class Meetings(Routes):
     @route(
         f"POST {MEETING}/votes",
         "organiser",
-        "BadDefinition AgendaFull MeetingEnded IdempotencyKeyReused UnknownItem DraftChanged",
+        "BadDefinition AgendaFull MeetingEnded UnknownItem DraftChanged",
         status=201,
         appends=True,
         long_body=True,

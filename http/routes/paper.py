@@ -80,8 +80,7 @@ class PaperVotes(Routes):
     @route(
         f"POST {ELECTION}/paper/voters",
         "organiser",
-        "NoPaper ElectionNotOpen TooLate WrongElection UnknownVoter VotedOnline AlreadyTicked NotTicked RollTooLarge "
-        "IdempotencyKeyReused",
+        "NoPaper ElectionNotOpen TooLate WrongElection UnknownVoter VotedOnline AlreadyTicked NotTicked RollTooLarge",
         appends=True,
         by_teller=True,
         example={"voters": [_MEMBER]},
@@ -107,8 +106,7 @@ class PaperVotes(Routes):
     @route(
         f"POST {ELECTION}/paper/ballots",
         "organiser",
-        "NoPaper NotClosed CountWaits TooLate WrongElection BadPaperBallots PaperDiffers PaperChanged "
-        "IdempotencyKeyReused",
+        "NoPaper NotClosed CountWaits TooLate WrongElection BadPaperBallots PaperDiffers PaperChanged",
         appends=True,
         long_body=True,
         by_teller=True,

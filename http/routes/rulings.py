@@ -19,8 +19,7 @@ class Rulings(Routes):
     @route(
         f"POST {ELECTION}/rulings",
         "organiser",
-        "NotCounted BadRuling RoundRunning DecisionChanged DraftChanged NominationsPending BadDefinition "
-        "IdempotencyKeyReused",
+        "NotCounted BadRuling RoundRunning DecisionChanged DraftChanged NominationsPending BadDefinition",
         appends=True,
         example=_DECLINES,
     )
@@ -48,7 +47,7 @@ class Rulings(Routes):
     @route(
         f"POST {ELECTION}/rulings/take-back",
         "organiser",
-        "NotCounted BadRuling NoSuchRuling RoundRunning DecisionChanged BadDefinition IdempotencyKeyReused",
+        "NotCounted BadRuling NoSuchRuling RoundRunning DecisionChanged BadDefinition",
         appends=True,
         example=_TAKES_BACK,
     )

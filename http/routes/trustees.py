@@ -22,8 +22,7 @@ class Trustees(Routes):
     @route(
         f"POST {ELECTION}/trustees/invite",
         "organiser",
-        "NotADraft BadAddress BadDefinition TooManyTrustees AlreadyInvited TrusteesChanged IdempotencyKeyReused "
-        "MalformedCommand",
+        "NotADraft BadAddress BadDefinition TooManyTrustees AlreadyInvited TrusteesChanged MalformedCommand",
         status=201,
         appends=True,
         by_api_key=False,
@@ -41,7 +40,7 @@ class Trustees(Routes):
     @route(
         f"POST {ELECTION}/trustees/withdraw",
         "organiser",
-        "NotADraft BadAddress UnknownTrustee IdempotencyKeyReused MalformedCommand",
+        "NotADraft BadAddress UnknownTrustee MalformedCommand",
         appends=True,
         example={"email": "tess@example.org"},
         private_body=True,

@@ -57,6 +57,16 @@ export async function openPage(options) {
 /** Puts this behind the page's address, "" for nothing. The browser's Back does not lead to what stood there. */
 export const replaceHash = (hash) => history.replaceState(history.state, "", location.href.split("#")[0] + hash);
 
+/** Puts the text on the clipboard, and tells whether the browser allowed that. @param {string} text */
+export async function copyText(text) {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Leads to the first field whose text is too long, instead of sending its form. */
 function stopAtLongText(event) {
   const field = [...event.target.elements].find(({ value, dataset }) => lengthError(value, Number(dataset.limit)));

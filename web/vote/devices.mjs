@@ -2,7 +2,7 @@
 
 import { button } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
-import { html, nothing } from "../ui/page.mjs";
+import { copyText, html, nothing } from "../ui/page.mjs";
 import { clearing, wrong } from "./screens.mjs";
 
 /** @typedef {import("./booth.mjs").Booth} Booth */
@@ -29,12 +29,7 @@ export class PrivateLink {
 
   /** Safari allows it only within a tap, and some browsers never: the link is there to be seen in any case. */
   async copy() {
-    try {
-      await navigator.clipboard.writeText(this.url);
-      this.isCopied = true;
-    } catch {
-      this.isCopied = false;
-    }
+    this.isCopied = await copyText(this.url);
     this.page.update();
   }
 

@@ -5,7 +5,7 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { moment, parts, t } from "../../ui/i18n.mjs";
-import { html, nothing } from "../../ui/page.mjs";
+import { copyText, html, nothing } from "../../ui/page.mjs";
 import { fromField, isSkipped, toField } from "../clock.mjs";
 import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
@@ -85,12 +85,7 @@ export class Reminders {
 
   /** @param {string} url */
   async #copy(url) {
-    try {
-      await navigator.clipboard.writeText(url);
-      this.#copied = "dashboard.copied";
-    } catch {
-      this.#copied = "dashboard.copy.refused";
-    }
+    this.#copied = (await copyText(url)) ? "dashboard.copied" : "dashboard.copy.refused";
     this.desk.page.update();
   }
 }

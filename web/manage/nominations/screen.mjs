@@ -5,7 +5,7 @@ import { api, causeText, Refused } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { linkButton, menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
-import { html, nothing } from "../../ui/page.mjs";
+import { copyText, html, nothing } from "../../ui/page.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
@@ -194,12 +194,7 @@ export class Screen extends Component {
 
   /** Copies the link, or shows it if the browser refuses. @param {string} link */
   async #copy(link) {
-    try {
-      await navigator.clipboard.writeText(link);
-      this.#copyStatus = t("dashboard.copied");
-    } catch {
-      this.#copyStatus = `${t("dashboard.copy.refused")} ${link}`;
-    }
+    this.#copyStatus = (await copyText(link)) ? t("dashboard.copied") : `${t("dashboard.copy.refused")} ${link}`;
     this.desk.page.update();
   }
 

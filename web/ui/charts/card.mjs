@@ -92,21 +92,16 @@ export function resultCard(story, more = nothing) {
   `;
 }
 
-/** Without what the headline, the picture or the list of rounds says anyway. A ruling with its reason replaces the bare sentence. */
+/** Without what the headline, the picture or the list of rounds says anyway. */
 export function aboutDecision(allStatements) {
   const statements = withInlineReasons(allStatements);
-  const rulings = only(statements, "history").reverse();
-  const withReason = (statement) =>
-    (statement.topic === "decision" && rulings.find((ruling) => textOf(ruling).startsWith(textOf(statement)))) ||
-    statement;
   const isRepeated = ({ key }) =>
     key === "charts.lists.holders" ||
     (key === "decision.by_lot" && headline(statements).key.endsWith(".lot")) ||
     (key === "decision.rounds" && only(statements, "rounds").length > 0);
-  const shown = without(statements, "verdict", "lead", "notice", "turnout", "trust").filter(
+  return without(statements, "verdict", "lead", "notice", "turnout", "trust").filter(
     (statement) => !statement.round && !isRepeated(statement),
   );
-  return [...new Set(shown.map(withReason))];
 }
 
 export function remark(statement) {
