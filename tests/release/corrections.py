@@ -55,8 +55,10 @@ def loses_only_paper_remarks(difference):
 
 def states_only_the_reason(difference):
     """Tells whether the field belongs to a statement that gives the reason for a departure."""
+    if not (statements := difference.answer.get("body", {}).get("statements")):
+        return False
     subject, place = map(int, difference.field.split(".")[2:4])
-    statement = difference.answer["body"]["statements"][subject][place]
+    statement = statements[subject][place]
     return statement["key"] == "ruling.reason" and "By letter." in statement["text"]
 
 
