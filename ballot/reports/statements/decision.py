@@ -231,9 +231,12 @@ def next_steps(last: DecidingCount, decision: Decision, vacant: int = 0) -> Iter
         yield state("reason", "next", phrase("decision.next.vacant"))
 
 
-def ruling_statements(rulings: Iterable[RulingView], number: int, decision: Decision) -> Iterator[ResultStatement]:
+def ruling_statements(
+    rulings: Iterable[RulingView], number: int, decision: Decision | None = None
+) -> Iterator[ResultStatement]:
     """States what the rulings on a question add to its decision. Of a departure that it tells, that is the reason."""
-    departures = {(str(candidate.reason), candidate.name) for candidate in decision.passed_over}
+    candidates = decision.passed_over if decision else ()
+    departures = {(str(candidate.reason), candidate.name) for candidate in candidates}
     for ruling in rulings:
         if ruling.question != number or not (ruling.kind == "tie" or ruling.reason or ruling.taken_back):
             continue
