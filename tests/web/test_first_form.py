@@ -164,4 +164,5 @@ async def test_a_quorum_is_typed_once_and_rare_methods_are_folded(console):
         await move(page, 2, "Buy a boat?")
         await save(page)
     questions = (await vote.get())["questions"]
-    assert (questions[0]["method"], [one["rules"]["quorum"] for one in questions]) == ("schulze", 3 * ["1/2"])
+    assert questions[0]["method"] == "schulze"
+    assert [office["rules"]["quorum"] for office in questions] == 3 * ["1/2"]

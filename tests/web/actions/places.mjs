@@ -21,10 +21,10 @@ const isFunction = (node) => Boolean(node.parameters && node.body);
 const functionAround = ({ parent }) => parent && (isFunction(parent) ? parent : functionAround(parent));
 const isText = (node) => ast.isStringLiteral(node) || ast.isTemplateExpression(node);
 
-function descendants(node, found = []) {
-  found.push(node);
-  node.forEachChild((child) => void descendants(child, found));
-  return found;
+function descendants(node, nodes = []) {
+  nodes.push(node);
+  node.forEachChild((child) => void descendants(child, nodes));
+  return nodes;
 }
 
 function namesMethod(call) {

@@ -1,4 +1,4 @@
-"""Holds the places that send a changing request against the recordings."""
+"""Compares the places that send a changing request with the recordings."""
 
 import json
 from collections.abc import Iterator
@@ -22,8 +22,8 @@ class SendingPlace:
 
     def has_run(self, functions: list[Blocks]) -> bool:
         """Tells whether the innermost block around it was counted. Only its own function can show that."""
-        own = [block for blocks in functions if blocks[0][0] >= self.function_start for block in blocks]
-        counts = [count for start, end, count in own if start <= self.offset < end]
+        inner_blocks = [block for blocks in functions if blocks[0][0] >= self.function_start for block in blocks]
+        counts = [count for start, end, count in inner_blocks if start <= self.offset < end]
         return bool(counts and counts[-1])
 
 
