@@ -106,6 +106,7 @@ async def the_desk_warns_before_ballots_are_lost(page: Page, holder: str) -> Non
     await look(page, "hands")
     await press(page, "All others: Yes")
     await expect(page.locator(".pile input:checked")).to_have_count(3)
+    await expect(page.get_by_role("button", name="All others")).to_have_count(0)
 
 
 async def test_a_holder_is_named_forms_are_entered_and_the_desk_warns(pages: Pages) -> None:

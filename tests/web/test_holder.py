@@ -87,7 +87,7 @@ async def test_the_same_for_all_leaves_out_members_who_gave_instructions(pages):
     for member in (abel, berg):
         await assembly.ask("PUT", f"/elections/{assembly.id}/proxies/{member.id}/instructions", {"text": "Vote No."})
     await assembly.direct(cruz, [((await assembly.motions(other))[0], "no")])
-    async with phone_of(pages, assembly) as phone:
+    async with phone_of(pages, assembly, viewport={"width": 390, "height": 664}) as phone:
         await assembly.open(vote)
         await review(phone, "Yes")
         await says(phone, "leaves out the ballots whose members gave you an answer or instructions (2)")
@@ -95,8 +95,11 @@ async def test_the_same_for_all_leaves_out_members_who_gave_instructions(pages):
         await press(phone, "Cast the same on all my ballots (3)")
         for name in ("Abel", "Berg"):
             await expect(phone.locator(".whose")).to_contain_text(f"As proxy for {name}")
+            await expect(phone.get_by_text("Vote No.").first).to_be_in_viewport(ratio=1)
             await review(phone, "No")
             await expect(phone.get_by_text("Cast the same")).to_have_count(0)
+            await expect(phone.get_by_role("button", name="Cast my vote")).to_be_in_viewport(ratio=1)
+            await look(phone, "holder-review")
             await press(phone, "Cast my vote")
         await expect(phone.locator(".notice.good")).to_have_count(5)
     assert await totals(assembly, vote) == [[3, 2]]

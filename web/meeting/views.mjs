@@ -62,9 +62,10 @@ function ballot(slip) {
   return html`
     ${saysWhose ? html`<p class="member whose" role="status"><strong>${whose(slip)}</strong><bdi>${place}</bdi></p>` : nothing}
     ${round.seat.letter?.code ? html`<p class="code-ending">${codeEnding(round.seat.letter)}</p>` : nothing}
-    ${screen === "sending" ? nothing : backgroundView(round.vote)} ${screen === "review" ? instructions : nothing}
-    <div>${screen === "sending" ? sending : SCREENS[screen](slip, { stays: true })}</div>
-    ${screen === "choose" ? html`<div class="below">${instructions}</div>` : nothing}`;
+    ${screen === "sending" ? nothing : [backgroundView(round.vote), instructions]}
+    <div class=${saysWhose && screen === "review" ? "cast-in-sight" : ""}>
+      ${screen === "sending" ? sending : SCREENS[screen](slip, { stays: true })}
+    </div>`;
 }
 
 /**

@@ -343,7 +343,7 @@ export class Hands {
 
   /**
    * Where hands are entered by name, the chair taps the few, and then one button for all others. The `directed` members
-   * do not follow the room, so it fills in theirs only once no others are left.
+   * do not follow the room, so it never fills in theirs.
    * @param {PaperForm} form @param {string[]} directed
    */
   #forAllOthers(form, directed) {
@@ -352,9 +352,8 @@ export class Hands {
       !Object.values(part.typed.cells).some(Boolean);
     const hands = form.piles.filter(({ voters }) => !voters[0].slip);
     const open = hands.map((pile) => form.partsOf(pile)[0]).filter(isEmpty);
-    if (more.length || !isSingleChoice(question) || hands.length < 2 || !open.length) return nothing;
-    const undirected = open.filter(({ pile }) => !pile.voters.some(({ id }) => directed.includes(id)));
-    const others = undirected.length ? undirected : open;
+    const others = open.filter(({ pile }) => !pile.voters.some(({ id }) => directed.includes(id)));
+    if (more.length || !isSingleChoice(question) || hands.length < 2 || !others.length) return nothing;
     /** @param {number} option */
     const offer = (option) => {
       const onClick = () => {
