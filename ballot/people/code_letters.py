@@ -21,6 +21,7 @@ from ..mail.letter import Letter
 from ..mail.notices import moment
 from ..voting.definitions.moment import from_time, zone_of
 from ..voting.definitions.question import Question
+from ..voting.definitions.unopposed import Unopposed
 from ..voting.election.branding import Branding
 from ..voting.harmless import csv_file
 from ..voting.meetings.notice import item_wording
@@ -58,8 +59,13 @@ class Notice(NamedTuple):
     def of(cls, meeting: Mapping[str, Any]) -> "Notice":
         """From the meeting as the API shows it to its committee."""
         agenda = meeting["agenda"]
-        questions = {vote["id"]: msgspec.convert(vote["questions"], list[Question]) for vote in meeting["votes"]}
-        items = [item_wording(item["title"], item["text"], questions.get(item["id"], ())) for item in agenda["items"]]
+        votes = {vote["id"]: vote for vote in meeting["votes"]}
+        items = []
+        for item in agenda["items"]:
+            vote = votes.get(item["id"], {})
+            questions = msgspec.convert(vote.get("questions", []), list[Question])
+            unopposed = msgspec.convert(vote.get("unopposed", []), list[Unopposed])
+            items.append(item_wording(item["title"], item["text"], questions, unopposed))
         return cls(agenda["place"], agenda["chair"], items)
 
 

@@ -8,7 +8,7 @@ from ...projections.db.rows import Connection
 from ...projections.elections import corrections, queries
 from ...projections.elections.queries import ElectionRow
 from ...projections.meetings import meetings
-from ...projections.meetings.agenda import agenda_at, cancelled_before_end
+from ...projections.meetings.agenda import agenda_at, cancelled_before_end, minuted_items
 from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow
 from ...projections.results.amendments import amendment_mismatches
@@ -71,7 +71,8 @@ async def _derive(
     agenda = await agenda_at(connection, services.private, meeting.written_at)
     agenda = agenda.with_votes(row.election for row in rows)
     reached = agenda.reached({row.election for row in rows if row.eid or row.declared_us})
-    return open_business(votes, [b64(item.id) for item in agenda.items], reached)
+    minuted = await minuted_items(connection, services.private, meeting, agenda)
+    return open_business(votes, [b64(item.id) for item in agenda.items], reached, set(map(b64, minuted)))
 
 
 async def _read_votes(

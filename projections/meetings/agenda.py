@@ -65,7 +65,7 @@ async def announced(connection: Connection, private: PrivateReader, meeting: byt
     for vote in standing:
         draft = decode_draft(vote.draft or drafts.get(vote.draft_at or 0) or b"")
         draft = await with_ballot(connection, private, vote, draft)
-        wording[vote.election] = item_wording(draft.title, draft.description, draft.questions)
+        wording[vote.election] = item_wording(draft.title, draft.description, draft.questions, draft.unopposed or ())
     invited = [item.id for item in (await as_invited(connection, private, meeting))[0]]
     return agenda, [wording.get(item, "") for item in dict.fromkeys([*invited, *wording])]
 
@@ -162,6 +162,24 @@ async def order_at(connection: Connection, meeting: bytes, own: set[bytes], last
     """Returns the entry that had the agenda after the entry `last`, and those of these votes that were on it."""
     entries = [parse(*row) for row in await select(connection, _AGENDA_ENTRIES, {"meeting": meeting, "last": last})]
     return _replay(meeting, own, {entry.index: _event_in(entry) for entry in entries})
+
+
+_LAST_WRITTEN = """
+select coalesce(max(index), 0) from ledger_entry
+where kind = 'AgendaWritten' and index < %s and position(%b in substring(public for 500)) > 0"""
+
+
+async def minuted_items(
+    connection: Connection, private: PrivateReader, meeting: meetings.MeetingRow, agenda: Agenda
+) -> set[bytes]:
+    """Returns the items without a vote whose notes were written in the meeting, and not just prepared for it."""
+    notes = {item.id: item.notes for item in agenda.items if item.notes and not item.is_vote}
+    if not (notes and meeting.began_us):
+        return set()
+    began = await meetings.began_at(connection, meeting.election)
+    [written_at] = await column(connection, _LAST_WRITTEN, (began, meeting.election))
+    earlier_notes = {item.id: item.notes for item in (await agenda_at(connection, private, written_at)).items}
+    return {item for item, text in notes.items() if text != earlier_notes.get(item)}
 
 
 def _replay(meeting: bytes, own: set[bytes], events: dict[int, Event | None]) -> tuple[int, list[bytes]]:

@@ -105,7 +105,7 @@ MEETING = {
     },
     "votes": [
         {"id": "b", "questions": [STATUTES | {"full_text": "Section 4 now reads:\nDogs stay on a lead."}]},
-        {"id": "c", "questions": [CHAIR]},
+        {"id": "c", "questions": [CHAIR], "unopposed": [{"position": "Treasurer", "names": ["Yan"]}]},
     ],
 }
 
@@ -116,6 +116,7 @@ async def test_the_invitation_to_a_meeting_has_its_place_and_its_whole_agenda(tm
     code = f"""import {{ noticeOf }} from "./web/letters/notice.mjs";
         console.log(JSON.stringify(noticeOf({json.dumps(MEETING)})));"""
     assert node.evaluate(code) == [notice._asdict()]
+    assert notice.items[2].endswith("Ada, Bo\nTreasurer\nYan")
     letters = batch(letter(), letter(), letter("replacement"), meeting="m")._replace(notice=notice)
     async with browser() as chromium, device(chromium, "desktop") as page:
         pdf = await shown(page, tmp_path, letters, "A4")

@@ -21,13 +21,14 @@ function candidateLines({ method, options, rules }) {
 /** @param {Schemas["MeetingView"]} meeting @returns {Notice} */
 export function noticeOf({ agenda, votes }) {
   const items = (agenda?.items ?? []).map(({ id, title, text }) => {
-    const questions = votes.find((vote) => vote.id === id)?.questions ?? [];
+    const { questions = [], unopposed = [] } = votes.find((vote) => vote.id === id) ?? {};
     const wording = questions.flatMap((question) => [
       question.text === title ? "" : question.text,
       question.full_text,
       ...candidateLines(question),
     ]);
-    return [title, text, ...wording].filter(Boolean).join("\n");
+    const offices = unopposed.flatMap(({ position, names }) => [position === title ? "" : position, names.join(", ")]);
+    return [title, text, ...wording, ...offices].filter(Boolean).join("\n");
   });
   return { place: agenda?.place ?? "", chair: agenda?.chair ?? "", items };
 }

@@ -4,7 +4,7 @@ Running votes come first, then what counted votes have left open, and then the r
 base64url, as in a decision.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
 
@@ -120,13 +120,16 @@ class OpenBusiness:
     vacancies: list[VacantSeats] = field(default_factory=list)
 
 
-def open_business(votes: Sequence[MeetingVote], agenda: Sequence[str], reached: int) -> OpenBusiness:
+def open_business(
+    votes: Sequence[MeetingVote], agenda: Sequence[str], reached: int, minuted: Set[str] = frozenset()
+) -> OpenBusiness:
     """Lists what is due. `votes` begin with those that were opened, in that order.
 
-    `agenda` has the ids of all items and votes. The meeting has passed the first `reached` of them.
+    `agenda` has the ids of all items and votes. The meeting has passed the first `reached` of them, and has
+    dealt with those that were `minuted`.
     """
     meeting = _Meeting({vote.id: vote for vote in votes})
-    entries = [*meeting.running(), *meeting.unsettled(), *meeting.remaining(agenda, reached)]
+    entries = [*meeting.running(), *meeting.unsettled(), *meeting.remaining(agenda, {*agenda[:reached], *minuted})]
     return OpenBusiness(entries, list(meeting.vacancies()))
 
 
@@ -239,8 +242,7 @@ class _Meeting:
         is_latest = all(decision.rounds[-1].election == vote.id for decision in decisions)
         return is_latest and {decision.verdict for decision in decisions} == {"no_quorum", "waiting"}
 
-    def remaining(self, agenda: Sequence[str], reached: int) -> Iterator[BusinessEntry]:
-        passed = set(agenda[:reached])
+    def remaining(self, agenda: Sequence[str], passed: Set[str]) -> Iterator[BusinessEntry]:
         for item in self._amendments_first(agenda):
             vote = self._votes.get(item)
             if vote is None and item not in passed:

@@ -303,3 +303,13 @@ async def test_a_further_round_of_an_amendment_counts_as_that_amendment(committe
     await hold(dues, 7)
     results = await dues.results()
     assert (results["undone_amendment"], results["unapplied_amendment"]) == (not is_carried_again, False)
+
+
+async def test_an_item_is_done_once_it_has_notes_from_the_meeting(committee):
+    meeting = await committee.plan_meeting()
+    report = await add_item(committee, meeting, "Report")
+    other_business = await add_item(committee, meeting, "Any other business")
+    await committee.ask("PUT", f"/meetings/{meeting}/items/{report}/notes", {"text": "Written the day before."})
+    await committee.begin(meeting)
+    await committee.ask("PUT", f"/meetings/{meeting}/items/{other_business}/notes", {"text": "Bo thanks the board."})
+    assert [entry["item"] for entry in (await open_business(committee, meeting))["entries"]] == [report]
