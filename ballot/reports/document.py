@@ -27,6 +27,7 @@ TextStyle = Literal["plain", "decision", "quote", "notice", "detail"]
 class HeadingBlock(msgspec.Struct, frozen=True, tag="heading"):
     text: str
     level: Annotated[Literal[1, 2], doc("1 is an item of the agenda or a section, and 2 a part of it.")] = 1
+    is_item: Annotated[bool, doc("It begins an item of a meeting's agenda.")] = False
 
 
 class TextBlock(msgspec.Struct, frozen=True, tag="text"):

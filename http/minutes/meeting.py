@@ -77,10 +77,11 @@ class MeetingSheet(MinutesSheet):
         return self.assemble(body, lines, [*attempts, *participation, *self.section("minutes.annex.present", people)])
 
     def _missed_quorum(self) -> Iterator[Block]:
-        """Each vote states its own quorum, but a meeting may also end without any, or fill offices without one."""
+        """Says so if the meeting never had a quorum. Each vote and each declaration states its own."""
         view = self._meeting.view
         came = self._meeting.total_attendance
-        had_quorum = any(vote.presence and vote.presence.has_quorum for vote in self.record.votes)
+        items = (*self.record.votes, *self.record.without_vote)
+        had_quorum = any(item.presence and item.presence.has_quorum for item in items)
         if view.ended_at and came and came.needed and not came.has_quorum and not had_quorum:
             needed = "minutes.quorum.votes" if view.quorum_by == "weight" else "minutes.quorum.members"
             yield from paragraph(self.words("minutes.inquorate"), self.words(needed, count=came.needed), style="notice")
@@ -204,7 +205,7 @@ class MeetingSheet(MinutesSheet):
         return title if is_numbered else f"{number}{'' if '.' in number else '.'} {title}"
 
     def _item(self, numbered: NumberedItem) -> Iterator[Block]:
-        yield HeadingBlock(self._heading(numbered.id))
+        yield HeadingBlock(self._heading(numbered.id), is_item=True)
         yield from self._introduction(numbered.id)
         for place, (name, number) in enumerate(numbered.parts):
             if name != numbered.id:
@@ -233,6 +234,9 @@ class MeetingSheet(MinutesSheet):
             if name in self._held or len(positions) > 1 or seats.position not in self._items[name].title:
                 yield HeadingBlock(seats.position, 2)
             yield TextBlock(self.unopposed_verdict(seats), "decision")
+        for item in self.record.without_vote:
+            if item.id == name:
+                yield from self.quorum_at_declaration(item)
 
     def _introduction(self, name: str) -> Iterator[Block]:
         yield from paragraph(self._items[name].text, style="quote")

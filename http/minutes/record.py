@@ -13,6 +13,7 @@ from ...projections.elections import queries
 from ...projections.elections.remarks import newest_remarks
 from ...projections.meetings import agenda, meetings
 from ...projections.meetings.lineage import read_lineage
+from ...projections.meetings.past_presence import presence_at_declarations
 from ...projections.results import decisions
 from ...projections.roll import franchises, paper
 from ...projections.roll.erased import has_erasures, roll_erased_us
@@ -136,7 +137,9 @@ async def read_record(services: Services, req: Request, user: bytes, election: b
     record = replace(record, organisation=shown.organised_by or branding.name, site=services.settings.site)
     elections = record.meeting.view.votes if record.meeting else [shown]
     settled = [own for own in elections if (own.unopposed or own.vacancies) and not own.eid]
-    record = replace(record, without_vote=[await _without_vote(services, own) for own in settled])
+    meeting = await services.ask(meetings.meeting, election)
+    presences = await services.ask(presence_at_declarations, meeting) if meeting else {}
+    record = replace(record, without_vote=[await _without_vote(services, own, presences) for own in settled])
     record = replace(record, votes=[await _with_earlier_decisions(services, vote) for vote in record.votes])
     held = [bytes(shown.id), *(bytes(vote.election.id) for vote in record.votes)]
     record = replace(record, has_erasures=await services.ask(has_erasures, services.private, held))
@@ -182,11 +185,10 @@ async def _with_earlier_decisions(services: Services, vote: VoteRecord) -> VoteR
     return replace(vote, before_departures=await services.ask(decisions.before_departures, bytes(vote.election.id)))
 
 
-async def _without_vote(services: Services, shown: ElectionView) -> VoteRecord:
+async def _without_vote(services: Services, shown: ElectionView, presences: Mapping[bytes, Presence]) -> VoteRecord:
     async with services.reading() as connection:
-        return VoteRecord(
-            shown, await results_of(services, connection, await known_election(connection, bytes(shown.id)))
-        )
+        results = await results_of(services, connection, await known_election(connection, bytes(shown.id)))
+    return VoteRecord(shown, results, presence=presences.get(bytes(shown.id)))
 
 
 async def _vote(services: Services, user: bytes, election: bytes) -> VoteRecord:

@@ -133,10 +133,14 @@ class MinutesSheet(VoteWriter):
 
     def unopposed_verdict(self, position: UnopposedResult) -> str:
         statement = unopposed_statement(position.decision)
-        declared = {vote.id for vote in self.record.without_vote if vote.election.declared_at}
-        if statement.key == "decision.unopposed" and position.decision.rounds[0].election in declared:
+        declared = {vote.id: vote for vote in self.record.without_vote if vote.election.declared_at}
+        item = declared.get(position.decision.rounds[0].election)
+        if item and statement.key == "decision.unopposed":
             statement = replace(statement, key="minutes.declared")
-        return worded(self.words, statement)
+        lines = [worded(self.words, statement)]
+        if item and item.presence and item.presence.has_quorum is False:
+            lines.append(self.words("minutes.inquorate.declaration"))
+        return "\n".join(lines)
 
     def _roll_calls(self) -> Iterator[NamedQuestion]:
         for vote in self.record.votes:

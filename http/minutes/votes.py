@@ -124,6 +124,11 @@ class VoteWriter:
         yield from paragraph(*sentences, style="detail")
         yield from exclusion_table(words, self.record, vote)
 
+    def quorum_at_declaration(self, item: VoteRecord) -> Iterator[Block]:
+        """States who was present. A missing quorum is part of the verdict."""
+        quorate = self.words("minutes.quorate") if item.presence and item.presence.has_quorum else ""
+        yield from paragraph(*self._presence(item), quorate, style="detail")
+
     def participation(self, vote: VoteRecord) -> str:
         """When a vote was held, who was there, and who took part."""
         took_part = self.words("minutes.took_part", share=self.took_part(vote))
