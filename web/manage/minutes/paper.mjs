@@ -66,7 +66,7 @@ function blockView(worded) {
   const block = directed(worded);
   switch (block.type) {
     case "heading":
-      return block.level === 2 ? html`<h3 dir="auto">${block.text}</h3>` : headingView(block.text);
+      return block.level === 2 ? html`<h3 dir="auto">${block.text}</h3>` : headingView(block);
     case "text":
       return html`<p class="minutes-${block.style}" dir="auto">${block.text}</p>`;
     case "facts":
@@ -80,11 +80,11 @@ function blockView(worded) {
   }
 }
 
-/** Sets a question's number apart, so that it can hang beside the words. @param {string} text */
-function headingView(text) {
+/** Sets a question's number apart, so that it can hang beside the words. @param {{text: string, is_item?: boolean}} heading */
+function headingView({ text, is_item: isItem }) {
   const [number = ""] = /^\d{1,3}\. /.exec(text) ?? [];
   const label = number && !runsRightToLeft(text) ? number : "";
-  return html`<h2 dir="auto">${label ? html`<span class="ordinal">${label}</span>` : nothing}${text.slice(label.length)}</h2>`;
+  return html`<h2 class=${isItem ? "agenda-item" : nothing} dir="auto">${label ? html`<span class="ordinal">${label}</span>` : nothing}${text.slice(label.length)}</h2>`;
 }
 
 /** @param {import("#api").Schemas["TableBlock"] & Block} table */
