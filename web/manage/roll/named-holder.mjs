@@ -29,6 +29,8 @@ const REFUSALS = { ...CAP_REFUSALS, ProxyChain: "proxies.named_holder.gave" };
 export class NamedHolder {
   /** Read when the dialog is opened. @type {Schemas["VoterView"][]} */
   #roll = [];
+  /** Those of all votes of the meeting. @type {Schemas["ExclusionView"][]} */
+  #exclusions = [];
 
   /** @param {import("../desk.mjs").Desk} desk @param {Change} change */
   constructor(desk, change) {
@@ -37,6 +39,10 @@ export class NamedHolder {
     this.dialog = new Dialog(desk, "naming");
     this.members = new MemberList(desk, "naming-member");
     this.form = new Form(desk, "naming-", desk.election.id, { member: "", cap: "" }, IN_TAB);
+  }
+
+  async load() {
+    if (this.desk.meeting) this.#exclusions = (await api.get(`${this.desk.meetingPath}/exclusions`)).exclusions;
   }
 
   get #path() {
@@ -65,7 +71,16 @@ export class NamedHolder {
     const state = t(holder.agreed ? "proxies.named_holder.agreed" : "proxies.named_holder.asked");
     return html`<ul class="people"><li><div><strong>${asWritten(name)}</strong></div>
         <span class="tag ${holder.agreed ? "good" : "warn"}">${state}</span>${mayChange ? tools : nothing}</li></ul>
-      ${mayChange ? [this.#nextStep(holder, name), this.#capView(list, holder, name)] : nothing}`;
+      ${mayChange ? [this.#exclusionWarning(holder.member, name), this.#nextStep(holder, name), this.#capView(list, holder, name)] : nothing}`;
+  }
+
+  /** Names the coming votes from which this member is excluded. @param {{id: string}} holder @param {string} name */
+  #exclusionWarning(holder, name) {
+    const ids = this.#exclusions.filter(({ member }) => member.id === holder.id).map(({ vote }) => vote);
+    const votes = this.desk.meeting?.votes.filter(({ id, status }) => status === "draft" && ids.includes(id)) ?? [];
+    if (!votes.length) return nothing;
+    const title = t("proxies.named_holder.excluded", { name, votes: votes.map((vote) => vote.title).join(" · ") });
+    return notice({ kind: "warn", title, text: t("proxies.named_holder.excluded.text") });
   }
 
   /** Says how the holder agrees, or what members can do once she has. @param {Schemas["NamedHolderView"]} holder @param {string} name */
@@ -102,6 +117,7 @@ export class NamedHolder {
     const isRead = await desk.try(async () => {
       if (awaitsNames(desk)) await desk.codes.need();
       this.#roll = await wholeRoll(desk);
+      await this.load();
     });
     if (!isRead) return;
     this.form.set({ member: holder?.member.id ?? "", cap: most ? String(most) : "" });
@@ -124,6 +140,7 @@ export class NamedHolder {
       member === chosen || this.#roll.length <= SHORT_LIST;
     const content = html`${members.searchField(t("proxies.named_holder.who"), t("proxies.named_holder.who.hint"))}
       ${members.rows(this.#roll, row, isListed)}
+      ${chosen ? this.#exclusionWarning(chosen, nameOf(chosen)) : nothing}
       ${form.field("cap", { label: t("proxies.cap"), hint: t("proxies.named_holder.cap.hint"), inputmode: "numeric" })}
       ${button(t("proxies.named_holder.save"), { kind: "main", type: "submit" })}`;
     return form.view(content, () => this.#save(list, chosen));

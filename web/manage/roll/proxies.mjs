@@ -30,7 +30,7 @@ export class Screen extends Component {
   capForm = new Form(this.desk, "", `proxy-cap:${this.desk.election.id}`, {}, IN_TAB);
 
   async load() {
-    await Promise.all([this.#reload(), this.guests.load()]);
+    await Promise.all([this.#reload(), this.guests.load(), this.holder.load()]);
     this.end = this.desk.watch(this.#read, (shown) => (this.#shown = shown));
   }
 
