@@ -7,17 +7,22 @@ A vote and its repeats are *attempts* at the same question. A further round is n
 """
 
 from collections.abc import Collection, Mapping
+from functools import cached_property
 from typing import Literal
 
 from ..ledger.format.frame import frame_hash, u64
 
-Link = Literal["amends", "repeats"]
+Link = Literal["amends", "inherits", "repeats"]
 
 DIGEST_BYTES = 6
+MARK_BYTES = 5
 
 
-def linked_id(new_id: bytes, link: Link, earlier: bytes) -> bytes:
-    return new_id[:-DIGEST_BYTES] + _digest(link, earlier)
+def amendment_id(new_id: bytes, motion: bytes, *, inherits: bool) -> bytes:
+    """Derives an amendment's id. If it inherits its motion's exclusions, a mark stands before the link."""
+    mark = _digest("inherits", motion)[:MARK_BYTES] if inherits else b""
+    ending = mark + _digest("amends", motion)
+    return new_id[: -len(ending)] + ending
 
 
 def repeat_of(vote: bytes) -> bytes:
@@ -37,7 +42,7 @@ class Lineage:
     `repeats` maps each repeat to the cancelled or annulled vote that it replaces.
 
     >>> motion = bytes(16)
-    >>> amendment = linked_id(b"a" * 16, "amends", motion)
+    >>> amendment = amendment_id(b"a" * 16, motion, inherits=False)
     >>> second_round = further_round_of(amendment, 0)
     >>> lineage = Lineage([motion, amendment, second_round, repeat_of(motion)], {second_round: amendment})
     >>> lineage.motion_of(second_round) == repeat_of(motion)
@@ -74,6 +79,19 @@ class Lineage:
         motion = self.original_motion_of(vote)
         return _chain(motion, self._repeated_by)[-1] if motion else None
 
+    def inherits(self, vote: bytes) -> bool:
+        """Tells whether this is an amendment that inherits its motion's exclusions, or repeats or continues one."""
+        first = self.ancestry(vote)[-1]
+        return first in self._amends and first == amendment_id(first, self._amends[first], inherits=True)
+
+    def inherited_motions(self, vote: bytes) -> list[bytes]:
+        """Lists the motions whose exclusions this vote inherits, the nearest first."""
+        return _chain(vote, self._inherited_from)[1:]
+
+    @cached_property
+    def _inherited_from(self) -> dict[bytes, bytes]:
+        return {vote: motion for vote, motion in self.motions().items() if self.inherits(vote)}
+
     def motions(self) -> dict[bytes, bytes]:
         """Returns the `motion_of` each amendment."""
         return {vote: motion for vote in self._votes if (motion := self.motion_of(vote))}
@@ -98,7 +116,7 @@ def _chain(vote: bytes, links: Mapping[bytes, bytes]) -> list[bytes]:
 
 
 def _links(votes: Collection[bytes], link: Link) -> dict[bytes, bytes]:
-    """Maps each vote that has a `linked_id` of this kind to the earlier one."""
+    """Maps each vote whose id ends in a link of this kind to the earlier one."""
     by_digest = {_digest(link, vote): vote for vote in votes}
     return {vote: earlier for vote in votes if (earlier := by_digest.get(vote[-DIGEST_BYTES:]))}
 

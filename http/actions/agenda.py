@@ -13,6 +13,7 @@ from ...projections.meetings.meetings import MeetingRow
 from ...projections.roll.erased import notes_version
 from ...voting import commands as c
 from ...voting.counting.traits import traits_of
+from ...voting.definitions.question import Question
 from ...voting.election.agenda import AgendaPart
 from ...voting.life_cycle import DRAFT
 from ...voting.meetings.agenda import MAX_AGENDA_BYTES, MAX_ITEMS, Agenda, AgendaItem
@@ -100,8 +101,10 @@ async def write_notes(
     await change_agenda(services, user, election, change)
 
 
-async def require_amendable(services: Services, user: bytes, election: bytes, motion: bytes, amendment: bytes) -> None:
-    """Raises Refused unless the motion waits on this meeting's agenda, or the request has been accepted before."""
+async def require_amendable(
+    services: Services, user: bytes, election: bytes, motion: bytes, amendment: bytes
+) -> Question:
+    """Returns the motion. Raises Refused unless it waits on this agenda, or the request has been accepted before."""
     await services.ask(own_meeting, election, user)
     votes = {vote.election: vote for vote in await services.ask(queries.votes_of, election)}
     if motion not in votes or (votes[motion].status is not DRAFT and amendment not in votes):
@@ -109,6 +112,7 @@ async def require_amendable(services: Services, user: bytes, election: bytes, mo
     questions = (await services.ask(services.draft, votes[motion])).questions
     if len(questions) != 1 or not traits_of(questions[0].method).is_motion:
         raise Refused("UnknownItem", "only a vote on a single motion can be amended by another vote")
+    return questions[0]
 
 
 async def note_printed_agenda(services: Services, user: bytes, election: bytes) -> None:

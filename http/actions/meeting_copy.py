@@ -14,6 +14,7 @@ from ...ledger.format.base64url import b64, unb64
 from ...mail.letter import word
 from ...projections.elections import corrections, nominations, queries
 from ...projections.meetings.agenda import agenda_at
+from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.wording import Wording, wording_at_beginning
 from ...projections.results.ballot_sources import read_sources
 from ...projections.roll.erased import roll_erased_us
@@ -69,7 +70,8 @@ async def copy_meeting(services: Services, req: Request, user: bytes, source: by
     copy = derive_id(req, user)
     settings = copied_settings(original, title)
     document = await encoded(replace(settings, attachments=UNSET, private_attachments=UNSET), unfinished=True)
-    ids = copied_ids({item.id: derive_id(req, user, item.id.hex()) for item in wording.items}, wording.motions)
+    lineage = await services.ask(read_lineage, row.election)
+    ids = copied_ids({item.id: derive_id(req, user, item.id.hex()) for item in wording.items}, wording.motions, lineage)
     votes = await _copied_votes(services, row, wording, copy, ids)
     for draft in votes.drafts.values():
         await _require_acceptable(in_meeting(settings, draft))

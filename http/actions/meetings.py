@@ -6,15 +6,18 @@ from falcon.asgi import Request
 
 from ...ledger.format.frame import frame_hash
 from ...projections.elections import queries
+from ...projections.meetings.lineage import read_lineage
 from ...voting import commands as c
 from ...voting.drafts.calling import MeetingBody, QuorumBody
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.life_cycle import DRAFT
 from ...voting.meetings.presence import written_quorum
+from ...voting.redrafting.amendments import with_rules_of_motion
+from ...voting.vote_links import amendment_id
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election, own_meeting
-from .agenda import set_details, tidy_details
+from .agenda import require_amendable, set_details, tidy_details
 from .amending import encoded, on_newest_draft, refuse_other_draft, under_current_draft
 from .meeting_sync import follow, in_meeting, pass_on
 from .merging import merge_as_planned
@@ -22,7 +25,14 @@ from .unopposed import record_unopposed
 
 
 async def add_to_agenda(
-    services: Services, req: Request, user: bytes, meeting: bytes, words: ElectionDraft, vote: bytes = b""
+    services: Services,
+    req: Request,
+    user: bytes,
+    meeting: bytes,
+    words: ElectionDraft,
+    vote: bytes = b"",
+    *,
+    inherits: bool = False,
 ) -> bytes:
     """Drafts a vote, and returns its id, which is new unless it is given. Raises Refused, DefinitionError."""
     listed = await services.ask(own_meeting, meeting, user)
@@ -33,10 +43,31 @@ async def add_to_agenda(
         vote or derive_id(req, user),
         await encoded(in_meeting(await services.ask(services.draft, listed), words)),
     )
-    refuse_other_draft(await services.record(c.DraftElection(vote, listed.organiser, draft)), draft)
+    refuse_other_draft(await services.record(c.DraftElection(vote, listed.organiser, draft, inherits)), draft)
     await services.record(c.AddVote(command, meeting, user, vote))
     await follow(services, listed, await services.ask(own_election, vote, listed.organiser))
     return vote
+
+
+async def add_amendment(
+    services: Services,
+    req: Request,
+    user: bytes,
+    meeting: bytes,
+    words: ElectionDraft,
+    *,
+    motion: bytes,
+    inherits: bool | None,
+) -> bytes:
+    """Drafts an amendment, and returns its id. By default it inherits if its motion does. Raises as `add_to_agenda`."""
+    if inherits is None:
+        inherits = (await services.ask(read_lineage, meeting)).inherits(motion)
+    amendment = amendment_id(derive_id(req, user), motion, inherits=inherits)
+    question = await require_amendable(services, user, meeting, motion, amendment)
+    if inherits:
+        await encoded(words)  # Only rules that were checked can be completed.
+        words = with_rules_of_motion(words, question)
+    return await add_to_agenda(services, req, user, meeting, words, amendment, inherits=inherits)
 
 
 async def call_meeting(services: Services, req: Request, user: bytes, body: MeetingBody) -> bytes:

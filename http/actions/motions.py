@@ -2,12 +2,14 @@
 
 import dataclasses
 import secrets
+from collections.abc import Sequence
 
 from msgspec import UNSET
 from msgspec.structs import replace
 
 from ...projections.elections import corrections, queries
 from ...projections.meetings import agenda
+from ...projections.meetings.exclusions import exclusion_rows
 from ...projections.results import decisions
 from ...projections.results.repeats import has_own_departures
 from ...projections.results.results import load_result
@@ -20,6 +22,7 @@ from ...voting.drafts.draft import ElectionDraft
 from ...voting.drafts.requests import DraftChange
 from ...voting.life_cycle import DRAFT, OPEN, Status
 from ...voting.redrafting.copies import Original, new_draft
+from ...voting.redrafting.late_nominees import LateNominee, contests_with_nominees, lists_all
 from ...voting.redrafting.lone_candidates import with_yes_no_if_alone
 from ...voting.seating.decision_types import DEPARTURES
 from ...voting.vote_links import Lineage, repeat_of
@@ -28,6 +31,7 @@ from ..services import Services
 from ..signin.permissions import known_election, own_election
 from .agenda import put_next
 from .amending import encoded
+from .dropping import drop_vote
 from .meeting_sync import follow, in_meeting
 from .originals import in_readable_form, read_for_repeat, require_not_settled
 from .reissuing import corrected_draft
@@ -52,6 +56,9 @@ async def change_exclusion(services: Services, user: bytes, election: bytes, vot
     """Without a `reason`, the exclusion is lifted."""
     _, meeting = await _own_vote(services, user, election)
     text = "" if reason is None else _reason(reason)
+    rows = [] if text else await services.ask(exclusion_rows, meeting)
+    if any(row.is_derived and (row.vote, row.voter) == (election, voter) for row in rows):
+        raise Refused("BadAgenda", "this amendment inherits the exclusion: lift it on the motion")
     await services.record(c.ChangeExclusion(secrets.token_bytes(16), election, user, meeting, voter, text))
 
 
@@ -122,6 +129,50 @@ async def repeat_cancelled(services: Services, user: bytes, election: bytes, *, 
         raise Refused("BadAgenda", "this vote was repeated already", cause="repeated_already")
     await _copy_to_agenda(services, user, meeting, election, repeat)
     return repeat
+
+
+async def repeat_with_nominees(
+    services: Services, user: bytes, election: bytes, nominees: Sequence[LateNominee]
+) -> bytes:
+    """Replaces an item that needs no vote by a repeat with these nominees, and returns the repeat's id.
+
+    A ruling has fixed the item's own draft. Sent again, this goes on where it stopped. Raises Refused, DefinitionError.
+    """
+    await services.position.ask_majority()  # Whoever has declined must not stand again.
+    vote, meeting_id = await _own_vote(services, user, election)
+    meeting = await services.ask(own_election, meeting_id, user)
+    if meeting.status is not DRAFT:
+        raise Refused("MeetingEnded", "the meeting has ended")
+    repeat = repeat_of(election)
+    row = await services.ask(queries.election, repeat)
+    if row is None or vote.status is DRAFT:
+        words = await _words_with_nominees(services, vote, nominees)
+        draft = await encoded(in_meeting(await services.ask(services.draft, meeting), words))
+        await services.record(c.DraftElection(repeat, meeting.organiser, draft))
+        await drop_vote(services, vote, user)
+        row = await services.ask(known_election, repeat)
+    if row.status is not DRAFT:
+        raise Refused("BadAgenda", "this vote was repeated already", cause="repeated_already")
+    await _copy_to_agenda(services, user, meeting, election, repeat)
+    if not lists_all(await services.ask(services.draft, row), nominees):
+        raise Refused("BadAgenda", "the item was repeated with others: add these there", cause="repeated_already")
+    return repeat
+
+
+async def _words_with_nominees(
+    services: Services, vote: queries.ElectionRow, nominees: Sequence[LateNominee]
+) -> ElectionDraft:
+    original = await read_for_repeat(services, vote)
+    if vote.status is not DRAFT or not original.held.needs_no_vote:
+        raise Refused("BadAgenda", "only an item that needs no vote takes nominations in this way")
+    positions = original.sources.unopposed(vote.election)
+    if vote.declared_us and any(position.names for position in positions):
+        raise Refused("BadAgenda", "its officers were declared elected: add a new vote", cause="result_declared")
+    departed = [
+        (number, person.name) for number, position in enumerate(positions) for person in position.decision.passed_over
+    ]
+    change = DraftChange(contests=contests_with_nominees(original, nominees))
+    return await corrected_draft(services, dataclasses.replace(original, departed=departed), change)
 
 
 async def _latest_repeat(
@@ -207,8 +258,8 @@ async def _copy_to_agenda(
 
 async def copy_exclusions(services: Services, user: bytes, meeting: bytes, source: bytes, target: bytes) -> None:
     """Whoever may not take part in one vote may not in its repeat or its second round. No step is taken twice."""
-    for vote, voter, reason in await services.ask(agenda.exclusions, services.private, meeting):
-        if vote == source:
+    for vote, voter, reason, is_inherited in await services.ask(agenda.exclusions, services.private, meeting):
+        if vote == source and not is_inherited:  # The target inherits those from the motion itself.
             await _exclude_again(services, c.ChangeExclusion(target + voter, target, user, meeting, voter, reason))
 
 

@@ -28,6 +28,7 @@ from ...voting.drafts.questions.as_contests import contests_of
 from ...voting.drafts.requests import DraftChange, changes_contests
 from ...voting.further_rounds.next_round import seats_at_stake
 from ...voting.further_rounds.rounds import Chain
+from ...voting.further_rounds.runoff_ties import with_decidable_tie
 from ...voting.further_rounds.second_round import next_question, round_title, with_field, with_late_statements
 from ...voting.further_rounds.standing import ContestStanding
 from ...voting.leader.leading_rounds import Family
@@ -76,6 +77,9 @@ class SecondRoundBody(DraftChange, frozen=True, forbid_unknown_fields=True):
     nominated: Annotated[list[Nomination] | None, doc("New candidates.")] = None
     conditions: Annotated[list[dict[str, Any]] | None, doc("Several majorities, as in a question's rules.")] = None
     yes_no_if_alone: YesNoIfAlone = False
+    decide_ties: Annotated[
+        bool, doc("A runoff that no longer needs a majority gets the tie rule `decide` in place of `open`.")
+    ] = False
 
     @property
     def plan(self) -> FurtherRound | None:
@@ -227,6 +231,8 @@ def _questions(
         nominated = {name: affiliation.limits for name, affiliation in body.newcomers(number).items()}
         question = next_question(counts, decision, _plan_for(counts, body.plan), nominated)
         if question and standing.can_continue:
+            if body.decide_ties:
+                question = with_decidable_tie(question, counts[-1].question)
             asked[number] = as_defined(question)
     return {number: asked[number] for number in sorted(asked, key=places.__getitem__)} if chain.one_office else asked
 

@@ -15,8 +15,17 @@ class Business:
         self.items = self._items_of(meeting)
         lineage = meeting.lineage
         self.repeats = {b64(vote): b64(earlier) for vote, earlier in lineage.repeats.items()}
+        unopposed = [b64(vote.id) for vote in meeting.view.votes if vote.unopposed or vote.vacancies]
         self.replaced_by = {
             b64(attempt): name for name in self.held for attempt in lineage.earlier_attempts(unb64(name))
+        }
+        # An item that needed no vote gives its place to a repeat that needs none either.
+        self.replaced_by |= {
+            b64(attempt): name
+            for name in unopposed
+            if name not in self.replaced_by
+            for attempt in lineage.earlier_attempts(unb64(name))
+            if self.held.keys().isdisjoint(map(b64, lineage.ancestry(unb64(name))))
         }
         # A repeat of the motion takes its place in the minutes only once it is held.
         motions = {name: b64(motion) for name in self.items if (motion := lineage.original_motion_of(unb64(name)))}
@@ -25,14 +34,15 @@ class Business:
         parents = self._resolved(dict(meeting.debated)) | self.amends | self._resolved(self.repeats | rounds)
         parents |= {self.current(vote): self.current(item) for vote, item in record.remarks.belongs_to.items()}
         invited = list(dict.fromkeys(self.current(b64(item.id)) for item in meeting.invited))
-        unopposed = (b64(vote.id) for vote in meeting.view.votes if vote.unopposed or vote.vacancies)
         actual = self._in_order({*invited, *unopposed, *meeting.notes, *self.amends.values()})
         further = {vote for vote, earlier in rounds.items() if parents.get(vote) == self.current(earlier)}
         self.agenda = number_items(
             invited, actual, {name for name in actual if self.items[name].is_vote}, parents, further
         )
         self.numbers = {name: number for item in self.agenda for name, number in item.parts}
-        self.numbers |= {attempt: self.numbers[name] for attempt, name in self.replaced_by.items()}
+        self.numbers |= {
+            attempt: self.numbers[name] for attempt, name in self.replaced_by.items() if attempt in self.held
+        }
 
     def current(self, name: str) -> str:
         return self.replaced_by.get(name, name)

@@ -10,11 +10,12 @@ from msgspec.structs import asdict
 
 from ...ledger.format.base64url import unb64
 from ...voting import commands as c
-from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_FULL_TEXT, MAX_TITLE
+from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_FULL_TEXT, MAX_OPTIONS, MAX_TITLE
 from ...voting.drafts.calling import Detail, VoteBody
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.rulings import MAX_RULINGS
 from ...voting.meetings.presence import Presence
+from ...voting.redrafting.late_nominees import LateNominee
 from ..actions.agenda import (
     drop_item,
     note_printed_agenda,
@@ -25,7 +26,7 @@ from ..actions.agenda import (
     write_notes,
 )
 from ..actions.amending import Version
-from ..actions.motions import annul_and_repeat, change_exclusion, repeat_cancelled
+from ..actions.motions import annul_and_repeat, change_exclusion, repeat_cancelled, repeat_with_nominees
 from ..actions.originals import YesNoIfAlone
 from ..actions.unopposed import declare
 from ..plumbing.describe import ELECTION, MEETING, route
@@ -96,6 +97,11 @@ class AnnulBody(ReasonBody, frozen=True):
 
 class RepeatBody(Input, frozen=True):
     yes_no_if_alone: YesNoIfAlone = False
+    nominated: Annotated[
+        list[LateNominee],
+        msgspec.Meta(max_length=MAX_OPTIONS),
+        doc("For an item that needs no vote: it is dropped, and repeated with these and without those who left."),
+    ] = msgspec.field(default_factory=list)
 
 
 class DeclareBody(Input, frozen=True):
@@ -214,9 +220,9 @@ class Agendas(Routes):
         """Say that somebody may not take part in this vote of a meeting, neither by proxy nor as a holder."""
         await change_exclusion(self._services, user, election, voter, body.reason)
 
-    @route(f"DELETE {EXCLUSION}", "organiser", "UnknownMeeting NotADraft")
+    @route(f"DELETE {EXCLUSION}", "organiser", "UnknownMeeting NotADraft BadAgenda")
     async def lift_exclusion(self, user: bytes, election: bytes, voter: bytes) -> None:
-        """Let somebody take part in this vote after all."""
+        """Let somebody take part in this vote after all. An inherited exclusion is lifted on the motion."""
         await change_exclusion(self._services, user, election, voter, None)
 
     @route(f"GET {ELECTION}/annul", "organiser")
@@ -268,7 +274,10 @@ class Agendas(Routes):
         It excludes the same people, and leaves out the candidates who withdrew. A vote has one repeat at a time.
         """
         claim_key(user)
-        repeat = await repeat_cancelled(self._services, user, election, yes_no_if_alone=body.yes_no_if_alone)
+        if body.nominated:
+            repeat = await repeat_with_nominees(self._services, user, election, body.nominated)
+        else:
+            repeat = await repeat_cancelled(self._services, user, election, yes_no_if_alone=body.yes_no_if_alone)
         return await self._ask(vote_view, self._services, repeat, user)
 
     @route(

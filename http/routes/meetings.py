@@ -10,13 +10,13 @@ from msgspec.structs import asdict
 from ...voting.drafts.calling import MeetingBody, QuorumBody, VoteBody
 from ...voting.election.meetings import MOST_VOTES
 from ...voting.meetings.agenda import MAX_ITEMS
-from ...voting.vote_links import linked_id
-from ..actions.agenda import put_next, require_amendable
+from ..actions.agenda import put_next
 from ..actions.amending import Version
 from ..actions.attending import adjourn_meeting, resume_meeting
 from ..actions.calls import announce_new_positions
 from ..actions.meeting_copy import copy_meeting
 from ..actions.meetings import (
+    add_amendment,
     add_to_agenda,
     begin_meeting,
     call_meeting,
@@ -29,7 +29,7 @@ from ..actions.open_business import open_business_view
 from ..actions.phones import note_phone
 from ..plumbing.describe import MEETING, route
 from ..plumbing.parse import B64, Input, Nothing, doc
-from ..services import Routes, derive_id
+from ..services import Routes
 from ..views.drafts import with_warnings
 from ..views.elections import ElectionView
 from ..views.meetings import (
@@ -61,6 +61,14 @@ class NewVote(VoteBody, frozen=True, forbid_unknown_fields=True):
     """A vote for the agenda."""
 
     amends: Annotated[B64 | None, doc("The id of a motion on the agenda, if this is an amendment to it.")] = None
+    inherits: Annotated[
+        bool | None,
+        doc(
+            "With `amends`: whoever is excluded from the motion when this opens is excluded from it too. Unless its "
+            "rules say otherwise, it also gets the motion's counting by heads and casting vote. By default it "
+            "inherits only if the motion is itself an amendment that does."
+        ),
+    ] = None
 
 
 class QuorumChange(QuorumBody, frozen=True, forbid_unknown_fields=True, kw_only=True):
@@ -205,10 +213,12 @@ class Meetings(Routes):
         It is a draft. Amend it, drop it, open it and close it at `/api/elections/{id}`: `PATCH`, `cancel`, `open` and
         `close`. Its roll is made when it opens, of those who are present.
         """
-        amendment = linked_id(derive_id(req, user), "amends", bytes(body.amends)) if body.amends else b""
         if body.amends:
-            await require_amendable(self._services, user, election, bytes(body.amends), amendment)
-        vote = await add_to_agenda(self._services, req, user, election, body.draft, amendment)
+            vote = await add_amendment(
+                self._services, req, user, election, body.draft, motion=bytes(body.amends), inherits=body.inherits
+            )
+        else:
+            vote = await add_to_agenda(self._services, req, user, election, body.draft)
         if body.draft.takes_nominations:
             await announce_new_positions(self._services, user, election)
         view = await self._ask(vote_view, self._services, vote, user)

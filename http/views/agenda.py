@@ -38,6 +38,7 @@ class ItemView(msgspec.Struct, frozen=True):
     number: Annotated[
         int | None, doc("As in the invitation, which a repeat takes over. Null if it was added in the meeting.")
     ] = None
+    inherits: Annotated[bool, doc("Whether this amendment inherits its motion's exclusions.")] = False
 
 
 class AgendaView(msgspec.Struct, frozen=True):
@@ -75,6 +76,7 @@ class ExclusionView(msgspec.Struct, frozen=True):
     vote: Annotated[B64, doc("The vote's id.")]
     member: MemberView
     reason: Annotated[str, doc("Empty once it is erased.")]
+    inherited: Annotated[bool, doc("The vote is an amendment, and has this exclusion from its motion.")] = False
 
 
 class ExclusionList(msgspec.Struct, frozen=True):
@@ -97,7 +99,14 @@ def agenda_view(
 
     items = [
         ItemView(
-            vote.id, vote.title, vote.description, True, repeats.get(item.id), amends.get(item.id), number_of(item.id)
+            vote.id,
+            vote.title,
+            vote.description,
+            True,
+            repeats.get(item.id),
+            amends.get(item.id),
+            number_of(item.id),
+            lineage.inherits(item.id),
         )
         if (vote := shown.get(item.id))
         else ItemView(B64(item.id), item.title, item.text, False, number=number_of(item.id))
@@ -156,7 +165,9 @@ async def exclusion_list(services: Services, user: bytes, election: bytes, *, on
             own = {elector.voter for elector in await own_electors(connection, election, user)}
             found = [exclusion for exclusion in found if exclusion.voter in own]
         members = await member_views(services, connection, election, {exclusion.voter for exclusion in found})
-    return ExclusionList([ExclusionView(B64(vote), members[voter], reason) for vote, voter, reason in found])
+    return ExclusionList(
+        [ExclusionView(B64(vote), members[voter], reason, is_inherited) for vote, voter, reason, is_inherited in found]
+    )
 
 
 async def presence_for(connection: Connection, user: bytes, election: bytes) -> Presence:

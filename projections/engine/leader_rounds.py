@@ -17,12 +17,15 @@ from ...voting.drafts.documents import decode_draft
 from ...voting.election.book import Violation, definition_of
 from ...voting.election.erasing_voters import EraseVoters
 from ...voting.leader.checks import draft_in
+from ...voting.leader.inherited_exclusions import InheritedExclusions
 from ...voting.leader.leading_rounds import DraftLinks, EarlierOffices, Family, PlannedRound
 from ..db.private import PrivateReader
-from ..db.rows import Connection
+from ..db.rows import Connection, select
 from ..elections import queries
 from ..elections.related import related_to
 from ..elections.rounds import bare_election, family_of, later_rounds
+from ..meetings.agenda import exclusions
+from ..meetings.lineage import read_lineage
 from ..results.ballot_sources import read_sources
 from ..results.decisions import (
     DERIVED,
@@ -68,7 +71,11 @@ class LeaderRounds:
             case c.OpenElection() | c.OpenMeetingVote():
                 named = _first_round(command.definition)
                 family = await self._with_rehearsal(connection, named, command) if named else Family()
-                return replace(family, earlier_offices=await self._earlier_offices(connection, command))
+                return replace(
+                    family,
+                    earlier_offices=await self._earlier_offices(connection, command),
+                    inherited_exclusions=await self._inherited_exclusions(connection, command.election),
+                )
             case c.AnnulVote():
                 family = Family(await family_of(connection, command.election))
                 if command.reinstate:
@@ -117,6 +124,25 @@ class LeaderRounds:
         sources = await read_sources(connection, self._private, row)
         votes = [vote for vote, ballot in counted_votes(sources).items() if not ballot.across_meeting]
         return EarlierOffices(sources, {vote: await self._with_decision(connection, vote) for vote in votes})
+
+    async def _inherited_exclusions(self, connection: Connection, vote: bytes) -> InheritedExclusions:
+        """Reads the votes before the exclusions, so that a change in between makes the answer outdated."""
+        row = await bare_election(connection, vote)
+        if row is None or not row.meeting:
+            return InheritedExclusions(vote)
+        query = "select election, at from elections where meeting = %b and election <> meeting"
+        versions = dict(await select(connection, query, (row.meeting,)))
+        lineage = await read_lineage(connection, row.meeting)
+        if not (motions := lineage.inherited_motions(vote)):
+            return InheritedExclusions(vote, row.meeting)
+        in_force = await exclusions(connection, self._private, row.meeting)
+        reasons = {
+            exclusion.voter: exclusion.reason
+            for exclusion in in_force
+            if exclusion.vote == vote and exclusion.is_inherited
+        }
+        sources = {source: versions.get(source, 0) for source in (vote, *motions)}
+        return InheritedExclusions(vote, row.meeting, len(versions), sources, reasons)
 
     async def _with_related(self, connection: Connection, election: bytes) -> Family:
         related = await related_to(connection, election)

@@ -240,7 +240,9 @@ def _redacted(entry: Entry, redactor: Redactor, shortens: bool) -> bytes:
         return content if left == remarks else left.encode()
     if entry.kind == "ExclusionChanged" and (exclusion := read_private(entry, ExclusionChanged.Private)):
         reason = redactor.exclusion_reason(named_in(entry.public, "voter"), exclusion.reason)
-        return content if reason == exclusion.reason else ExclusionChanged.Private(reason).encode()
+        return (
+            content if reason == exclusion.reason else ExclusionChanged.Private(reason, exclusion.is_inherited).encode()
+        )
     with suppress(ValueError, msgspec.MsgspecError):
         if entry.kind not in DRAFTS:
             return redactor.fields(content)

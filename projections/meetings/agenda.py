@@ -30,6 +30,7 @@ from ..db.rows import Connection, column, select
 from ..elections import queries
 from ..results.ballot_sources import read_sources, with_ballot
 from . import meetings
+from .exclusions import ExclusionRow, exclusion_rows
 
 INVITED = Derived(list[bytes])
 
@@ -40,6 +41,7 @@ class Exclusion(NamedTuple):
     vote: bytes
     voter: bytes
     reason: str
+    is_inherited: bool = False
 
 
 async def agenda_at(connection: Connection, private: PrivateReader, written_at: int) -> Agenda:
@@ -72,12 +74,15 @@ async def announced(connection: Connection, private: PrivateReader, meeting: byt
 
 async def exclusions(connection: Connection, private: PrivateReader, meeting: bytes) -> list[Exclusion]:
     """Those in force, of all votes of the meeting, the oldest first."""
-    query = """select exclusions.election, voter, exclusions.at from elections join exclusions using (election)
-               where meeting = %b and exclusions.excluded order by exclusions.at"""
-    rows = await select(connection, query, (meeting,))
-    entries = await private.entries(connection, (index for *_, index in rows))
+    rows = await exclusion_rows(connection, meeting)
+    entries = await private.entries(connection, {row.at for row in rows})
     parts = {index: read_private(entry, ExclusionChanged.Private) for index, entry in entries.items()}
-    return [Exclusion(vote, voter, part.reason if (part := parts.get(index)) else "") for vote, voter, index in rows]
+
+    def with_reason(row: ExclusionRow) -> Exclusion:
+        part = parts.get(row.at) or ExclusionChanged.Private("")
+        return Exclusion(row.vote, row.voter, part.reason, row.is_derived or part.is_inherited)
+
+    return list(map(with_reason, rows))
 
 
 # A vote that is dropped names itself, and not its meeting.

@@ -16,6 +16,7 @@ from ...voting.weight import Weight, joined
 from ..db.rows import Connection, column, fetch, first, select
 from ..roll import proxies
 from ..roll.replacements import newest_ids
+from .exclusions import exclusion_rows
 
 State = Literal["planned", "running", "ended"]
 
@@ -97,14 +98,17 @@ async def opened_votes(connection: Connection, election: bytes) -> list[tuple[by
 
 async def excluded(connection: Connection, vote: bytes) -> set[bytes]:
     """Who may not take part in this vote."""
-    return set(await column(connection, "select voter from exclusions where election = %b and excluded", (vote,)))
+    query = "select meeting from elections where election = %b and meeting is not null"
+    hosts = await column(connection, query, (vote,))
+    return (await excluded_by_vote(connection, hosts[0])).get(vote, set()) if hosts else set()
 
 
 async def excluded_by_vote(connection: Connection, meeting: bytes) -> dict[bytes, set[bytes]]:
     """Returns who may not take part, for each vote of the meeting that excludes anybody."""
-    query = """select election, array_agg(voter) from elections join exclusions using (election)
-               where meeting = %b and exclusions.excluded group by election"""
-    return {vote: set(voters) for vote, voters in await select(connection, query, (meeting,))}
+    voters: dict[bytes, set[bytes]] = {}
+    for row in await exclusion_rows(connection, meeting):
+        voters.setdefault(row.vote, set()).add(row.voter)
+    return voters
 
 
 async def roll_call(

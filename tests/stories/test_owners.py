@@ -238,9 +238,9 @@ class House:
         await press(desk, "Annul and repeat")
         for page in (desk, self.wall, self.manager):
             await says(page, "Annulled", WHY_ANNULLED)
-        await press(desk, "Amend")
+        await press(desk, "Correct the wording")
         await desk.fill("#text-0", RIGHT)
-        await press(desk, "Save the amendment")
+        await press(desk, "Save the correction")
 
     async def the_chair_ends_and_prints_the_minutes(self) -> None:
         desk = self.desk

@@ -331,6 +331,7 @@ async def test_a_runoff_that_a_withdrawal_settles_is_discarded(town, console) ->
         page = sue.page
         await expect(page.locator("#items li").first).to_have_attribute("data-progress", "waiting")
         await move_on(page, "Chair")
+        await page.reload()
         await press(page, "A candidate withdraws")
         await expect(page.locator("dialog[open] h2")).to_have_text("A candidate withdraws")
         await page.select_option("#ruling-who", "Ada")

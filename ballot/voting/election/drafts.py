@@ -1,6 +1,6 @@
 """Drafts. The log is public and a draft is not, so it is the private part of its entry until the election opens."""
 
-from typing import cast
+from typing import Annotated, cast
 
 from msgspec import UNSET, UnsetType, field
 from msgspec.structs import replace
@@ -11,6 +11,7 @@ from .. import tables as t
 from ..drafts.versions import draft_version
 from ..life_cycle import IN_DRAFT, Status
 from ..state import Place, Plus, Put, View, put
+from ..versions import Since
 from . import earlier
 from .book import (
     Changes,
@@ -37,9 +38,12 @@ TOPIC = Topic(findings={"ballots": "DraftedTwice ChangedAfterFreeze"}, refusals=
 
 
 class DraftElection(Command, frozen=True):
+    """`inherits`: its id marks an amendment that inherits exclusions, which an earlier leader would overlook."""
+
     election: bytes
     organiser: bytes
     draft: bytes
+    inherits: Annotated[bool, Since(9)] = False
 
     @property
     def document_version(self) -> int:

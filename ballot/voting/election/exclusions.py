@@ -41,15 +41,16 @@ class ExclusionChanged(Event, frozen=True, kw_only=True):
     voter: Id
     excluded: bool
 
-    class Private(PrivatePart, frozen=True):
+    class Private(PrivatePart, frozen=True, omit_defaults=True):
         reason: str
+        is_inherited: bool = False  # The vote is an amendment, and took it from its motion when it opened.
 
 
 def _exclusion_rows(request: ChangeExclusion | ExclusionChanged) -> list[Place]:
     return [t.Exclusion.place(request.election, request.voter), t.Voter.place(request.meeting, request.voter)]
 
 
-def _is_excluded(view: View, vote: bytes, voter: bytes) -> bool:
+def is_excluded(view: View, vote: bytes, voter: bytes) -> bool:
     row = view.get(t.Exclusion, vote, voter)
     return bool(row and row.excluded)
 
@@ -59,18 +60,18 @@ def change_exclusion(view: View, cmd: ChangeExclusion, now_us: int) -> Decided:
     """To give another reason, the exclusion is lifted and made again."""
     vote = organised_by(view, cmd.election, cmd.organiser)
     lifted = ExclusionChanged(election=cmd.election, meeting=cmd.meeting, voter=cmd.voter, excluded=False)
-    is_excluded = _is_excluded(view, cmd.election, cmd.voter)
+    was_excluded = is_excluded(view, cmd.election, cmd.voter)
     if not cmd.reason:
-        return happens(replace(lifted, command=cmd.command)) if is_excluded else Known(vote.at)
+        return happens(replace(lifted, command=cmd.command)) if was_excluded else Known(vote.at)
     made = happens(replace(lifted, command=cmd.command, excluded=True), ExclusionChanged.Private(cmd.reason))
-    return happens(lifted) + made if is_excluded else made
+    return happens(lifted) + made if was_excluded else made
 
 
 @rule(_exclusion_rows)
 def an_exclusion_is_from_a_vote_of_the_meeting(view: View, event: ExclusionChanged, now_us: int) -> None:
     if election_of(view, event.election).meeting != event.meeting or event.meeting == event.election:
         raise Violation("ExcludedWrongly", "this is no vote of the meeting", refusal="BadAgenda")
-    if event.excluded == _is_excluded(view, event.election, event.voter):
+    if event.excluded == is_excluded(view, event.election, event.voter):
         raise Violation("ExcludedWrongly", "it changes nothing")
     if event.excluded and not weight_of(view, event.meeting, event.voter):
         raise Violation("ExcludedWrongly", "this person is not on the meeting's list", refusal="NotOnRoll")
@@ -104,7 +105,7 @@ def the_excluded_are_in_the_definition_and_off_the_roll(view: View, event: Elect
         return
     stated = {bytes.fromhex(excluded.id): excluded for excluded in meeting.excluded or ()}
     is_complete = len(stated) == election_of(view, event.election).excluded
-    if not (is_complete and all(_is_excluded(view, event.election, voter) for voter in stated)):
+    if not (is_complete and all(is_excluded(view, event.election, voter) for voter in stated)):
         raise Violation("ExcludedWrongly", "the definition excludes others than the log", refusal="RollChanged")
     for voter, excluded in stated.items():
         person = view.get(t.Voter, bytes.fromhex(meeting.id), voter)

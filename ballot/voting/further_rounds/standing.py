@@ -37,6 +37,7 @@ from .round_changes import (
     wording_changes,
 )
 from .rounds import Chain, CountedRound, FixedRules, names_in
+from .runoff_ties import with_decidable_tie
 
 
 class RoundSummary(msgspec.Struct, frozen=True, kw_only=True):
@@ -239,6 +240,8 @@ def _changes(chain: Chain, link: RoundLink, decision: Decision, roll: ComparedRo
     announced = ballot_for(with_newcomers(counts, newcomers), decision, names)
     if is_yes_no(held.question):
         announced = as_yes_no(announced)
+    if held.question.rules.get("ties") == "decide":
+        announced = with_decidable_tie(announced, counts[-1].question)
     respelled = chain.respelled.get(link, {}) if counted.fixed else unrecorded_respellings(known, names)
     field = announced_field(counts, decision) if chain.edition == CURRENT else known
     field = [respelled.get(name, name) for name in field]

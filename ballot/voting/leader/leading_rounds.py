@@ -40,6 +40,7 @@ from ..rulings import fixed_rules_of, misfit, ruling_of
 from ..seating.decision_types import DEPARTURES, SEAT_KEEPING, Decision, RoundLink, Ruling
 from ..seating.editions import editions_can_differ
 from ..state import Place, View
+from .inherited_exclusions import InheritedExclusions
 from .inherited_rules import require_inherited_rules
 from .rounds import (
     ContinuedContest,
@@ -123,7 +124,7 @@ class Family:
 
     `would_change`: the names in the round that is about to open would change these rounds. An annulment records the
     `departures` anew, with voting codes by the `ruling_orders`. A vote that opens under "one office each" must respect
-    the `earlier_offices`.
+    the `earlier_offices`, and an amendment gets its `inherited_exclusions`.
     """
 
     rounds: Sequence[OpenedRound] = ()
@@ -136,17 +137,20 @@ class Family:
     departures: Sequence[t.Ruling] = ()
     ruling_orders: Sequence[bytes] = ()
     earlier_offices: "EarlierOffices | None" = None
+    inherited_exclusions: InheritedExclusions | None = None
 
     def places(self) -> list[Place]:
         places = [row.place(own.row.election) for own in self.rounds for row in (t.Election, t.Round)]
         places += [t.Orders.place(ruling.election) for ruling in self.departures]
         places += self.earlier_offices.places() if self.earlier_offices else []
+        places += self.inherited_exclusions.places() if self.inherited_exclusions else []
         return places + [t.Election.place(election) for election in (*self.drafts, *self.free_ids, *self.related.ids)]
 
     def require_current(self, view: View) -> None:
         """An entry on its way may have changed them. Whoever asked then sends the command again."""
         is_current = all(_state(own) == _state(OpenedRound.of(view, own.row.election)) for own in self.rounds)
         is_current &= all(election_of(view, row.election).at == row.at for row in self.related.elections)
+        is_current &= self.inherited_exclusions is None or self.inherited_exclusions.are_current(view)
         if self.standings is None or not is_current or any(view.get(t.Election, free) for free in self.free_ids):
             raise Denied(PENDING, "the decision has just changed: try again")
 
@@ -267,7 +271,8 @@ def _completed(
             _require_round_due(family, view, event, fixed)
             if family.earlier_offices:
                 family.earlier_offices.require_no_holder(view, decode_draft(event.draft or b""))
-            return [_with_rules(new, fixed) for new in happenings]
+            exclusions = family.inherited_exclusions.happenings(view, event) if family.inherited_exclusions else []
+            return exclusions + [_with_rules(new, fixed) for new in happenings]
         case ElectionDrafted() if family.rounds and not family.rounds[0].row.meeting:
             return _with_committee(event, happenings[-1].private, election_of(view, family.rounds[0].row.election))
     return list(happenings)

@@ -12,7 +12,7 @@ from ..drafts.draft import ElectionDraft, with_contests
 from ..drafts.questions.as_contests import contests_of
 from ..drafts.questions.renaming import CandidateId
 from ..drafts.requests import DraftChange
-from ..vote_links import linked_id
+from ..vote_links import Lineage, amendment_id
 from .copies import Original, as_stored, new_draft, without_candidates
 
 
@@ -28,13 +28,13 @@ def copied_settings(settings: ElectionDraft, title: str | None) -> ElectionDraft
     )
 
 
-def copied_ids(new_ids: Mapping[bytes, bytes], motions: Mapping[bytes, bytes]) -> dict[bytes, bytes]:
+def copied_ids(new_ids: Mapping[bytes, bytes], motions: Mapping[bytes, bytes], lineage: Lineage) -> dict[bytes, bytes]:
     """Returns the new id of each item, such that the copy of an amendment amends the copy of its motion."""
 
     def copied_id(item: bytes) -> bytes:
         if motions.get(item) not in new_ids:
             return new_ids[item]
-        return linked_id(new_ids[item], "amends", copied_id(motions[item]))
+        return amendment_id(new_ids[item], copied_id(motions[item]), inherits=lineage.inherits(item))
 
     return {item: copied_id(item) for item in new_ids}
 
@@ -76,7 +76,7 @@ def copied_vote(announced: Original, latest: Original, erased_mark: str) -> Elec
         for candidate in contest.candidates
         if contest.id in unopposed and _lists_people(contest) and contest.is_person(candidate)
     }
-    draft = with_contests(draft, list(map(_open_to_rivals, without_candidates(contests, officers))))
+    draft = with_contests(draft, list(map(open_to_rivals, without_candidates(contests, officers))))
     if draft.questions:
         draft = as_stored(draft, announced, DraftChange())
     return replace(
@@ -84,7 +84,7 @@ def copied_vote(announced: Original, latest: Original, erased_mark: str) -> Elec
     )
 
 
-def _open_to_rivals(contest: DraftContest) -> DraftContest:
+def open_to_rivals(contest: DraftContest) -> DraftContest:
     """Lets an office that needed no vote get a ballot if it has more candidates next time."""
     if not (contest.unopposed and _lists_people(contest)):
         return contest

@@ -80,6 +80,16 @@ export function ruleChanges(announced, held) {
   });
 }
 
+/**
+ * Returns the rule for ties that counts as announced. A runoff that no longer needs a majority may allow a ruling.
+ * @param {Question} announced @param {Question} held @param {Question} previousRound
+ */
+export function announcedTies(announced, held, previousRound) {
+  const losesMajority = conditionsOf(previousRound).length > 0 && conditionsOf(announced).length === 0;
+  const { ties } = announced.rules;
+  return losesMajority && ties === "open" && held.rules.ties === "decide" ? "decide" : ties;
+}
+
 /** All that decides how it is answered and counted, whatever the order of its candidates. @param {Question} question */
 export function rulesOf({ method, maxChoices, grades, writeIns, groups, options, candidates, rules }) {
   /** @param {SeatLimit} limit */

@@ -6,6 +6,7 @@ import { SeatLimits } from "../seating/look-ahead.mjs";
 import { inFormOf } from "./lone-candidate.mjs";
 import { announcedField, ballotFor, standingIn, withNewcomers } from "./next-round.mjs";
 import {
+  announcedTies,
   askedIn,
   changed,
   exclusionChanges,
@@ -90,12 +91,13 @@ function changesOf(chain, link, votersOf) {
       ? announcedField(counts, decision).map(spelling)
       : known.map(spelling).filter((name) => names.includes(name));
   const asked = earlier.questions[chain.places[named].indexOf(place)] ?? announced;
+  const ties = announcedTies(announced, held.question, counts[counts.length - 1].question);
   return [
     ...wordingChanges(announced, held.question),
     ...[...respelled].flatMap(([old, now]) => changed("respelled", [old], [now])),
     ...fieldChanges(field, names),
     ...ruleChanges(
-      { ...rulesOf(announced), needs_quorum: earlier.needs_quorum },
+      { ...rulesOf(announced), ties, needs_quorum: earlier.needs_quorum },
       { ...rulesOf(held.question), needs_quorum: definition.needs_quorum },
     ),
     ...(earlier.meeting && definition.meeting

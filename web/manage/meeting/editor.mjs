@@ -13,7 +13,7 @@ import { Edit } from "../draft/edit.mjs";
 import { forget, keep, kept } from "../draft/keep.mjs";
 import { namingField } from "../questions/naming.mjs";
 import { titleOf } from "../simple/starting-points.mjs";
-import { ownNaming } from "./votes.mjs";
+import { isAboutMotions, ownNaming } from "./votes.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -98,7 +98,9 @@ export class Editor extends ContestList {
 
   /** @override */
   actions() {
-    const label = t(this.vote.id ? "chair.amend.save" : "chair.add.save");
+    const isCorrection = this.vote.isFromDesk && this.#edit && isAboutMotions(this.#edit.election);
+    const change = isCorrection ? "desk.correct.save" : "chair.amend.save";
+    const label = t(this.vote.id ? change : "chair.add.save");
     return html`${button(label, { kind: "main", type: "submit" })}
       ${button(t("cancel"), { onClick: () => this.#leave() })}`;
   }

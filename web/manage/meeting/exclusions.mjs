@@ -4,6 +4,7 @@
 import { api } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
+import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkboxes } from "../choices.mjs";
@@ -101,6 +102,7 @@ export class Exclusions extends Component {
       `${this.#names(excluded.filter((exclusion) => exclusion.reason === reason))}: ${reason}`;
     const figures = this.quorum.figures(vote);
     const text = html`${asWritten(reasons.length > 1 ? reasons.map(withNames).join(" · ") : reasons[0])}
+      ${excluded.some(({ inherited }) => inherited) ? html`<span class="next-line">${t("agenda.excluded.inherited")}</span>` : nothing}
       ${this.desk.isObserver ? nothing : this.#liftLinks(vote)} ${figures ? html`<span class="next-line">${figures}</span>` : nothing}`;
     return notice({ title: t("agenda.excluded", { name: this.#names(excluded), count: excluded.length }), text });
   }
@@ -113,6 +115,8 @@ export class Exclusions extends Component {
   /** @param {string} vote */
   #liftLinks(vote) {
     const excluded = this.from(vote);
+    const liftable = excluded.filter(({ inherited }) => !inherited);
+    if (!liftable.length) return nothing;
     const label = t("agenda.exclude.lift");
     /** @param {Schemas["ExclusionView"]} exclusion */
     const lifting = (exclusion) => () =>
@@ -121,7 +125,7 @@ export class Exclusions extends Component {
         await this.load(this.#vote);
       });
     if (excluded.length === 1) return linkButton(label, lifting(excluded[0]));
-    const links = excluded.map((exclusion, position) => {
+    const links = liftable.map((exclusion, position) => {
       const name = this.#names([exclusion]);
       const link = linkButton(asWritten(name), lifting(exclusion), { name: `${label}: ${name}` });
       return html`${position ? " · " : nothing}${link}`;
@@ -147,6 +151,7 @@ export class Exclusions extends Component {
       ${list.rows(this.#roll, row, (member) => chosen.includes(member))}
       ${chosen.length && list.query ? html`<p>${t("agenda.sign.excluded")} ${asWritten(chosen.map(nameOf).join(", "))}</p>` : nothing}
       ${this.#holdersWarning(vote, ticked)}
+      ${this.#hasOpenedAmendment(vote) ? notice({ kind: "warn", text: t("agenda.exclude.late") }) : nothing}
       ${form.field("reason", { label: t("agenda.exclude.why"), hint: t("agenda.exclude.why.hint"), maxlength: 1000 })}
       ${desk.meeting?.quorum ? html`<p>${t("agenda.exclude.quorum")}</p>` : nothing}
       ${button(t("agenda.exclude.save"), { kind: "main", type: "submit" })}`;
@@ -164,6 +169,15 @@ export class Exclusions extends Component {
     });
     const open = () => this.#readRoll().then(() => desk.problem || dialog.open());
     return html`<div class="aside">${linkButton(t("agenda.exclude"), open)}${dialog.view(t("agenda.exclude"), exclude)}</div>`;
+  }
+
+  /** @param {string} motion */
+  #hasOpenedAmendment(motion) {
+    const { meeting } = this.desk;
+    const amendments = meeting?.agenda?.items.filter(({ amends }) => amends === motion) ?? [];
+    return amendments.some((item) =>
+      meeting?.votes.some((vote) => vote.id === item.id && vote.eid && !annulment(vote)),
+    );
   }
 
   async #readRoll() {

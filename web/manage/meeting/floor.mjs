@@ -1,11 +1,12 @@
 // A motion from the floor: its words, its majority, and the motion that it amends. It is voted on next.
 
-import { traitsOf } from "../../lib/counting/traits.mjs";
+import { isByHeads } from "../../lib/counting/conditions.mjs";
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { checkbox } from "../choices.mjs";
 import { Component } from "../component.mjs";
 import { firstFault } from "../contests/checks.mjs";
 import { ContestForm, NO_ROLL } from "../contests/form.mjs";
@@ -15,11 +16,11 @@ import { tidyContest } from "../contests/tidy.mjs";
 import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
 import { blankMotion } from "./editor.mjs";
-import { putFirst, waiting } from "./votes.mjs";
+import { isAmendable, putFirst, waiting } from "./votes.mjs";
 
 export class Floor extends Component {
   /** `amends` is the id of the motion that it amends, or "". */
-  form = new Form(this.desk, "", `floor:${this.desk.election.id}`, { motion: null, amends: "" });
+  form = new Form(this.desk, "", `floor:${this.desk.election.id}`, { motion: null, amends: "", inherits: true });
   dialog = new Dialog(this.desk, "floor");
 
   /** @param {import("./focus/steps.mjs").Steps} steps */
@@ -33,18 +34,32 @@ export class Floor extends Component {
   }
 
   get #amendable() {
-    return waiting(this.desk.meeting).filter(
-      ({ questions }) => questions.length === 1 && traitsOf(questions[0].method).isMotion,
-    );
+    return waiting(this.desk.meeting).filter(isAmendable);
   }
 
-  /** It suggests the motion that the room is shown, or the one that the item in focus amends or has to be reworded for. */
-  #open() {
+  /** The motion in focus or the one that it amends, or else the one that the room is shown. */
+  get #suggestion() {
     const { business } = this.steps;
-    const { focus } = business;
-    const amended = business.entriesOf(focus)[0]?.kind === "reword" ? focus : business.item(focus)?.amends;
-    if (!this.#motion.text) this.form.set({ amends: this.desk.meeting.agenda?.debated ?? amended });
+    const subjects = [business.item(business.focus)?.amends, business.focus, this.desk.meeting.agenda?.debated];
+    return subjects.find((subject) => this.#amendable.some(({ id }) => id === subject)) ?? "";
+  }
+
+  /** Opens the form. @param {string} [amends] The id of the motion to which an amendment is moved. */
+  open(amends) {
+    if (amends || !this.#motion.text) this.form.set({ amends: amends ?? this.#suggestion, inherits: true });
     this.dialog.open();
+  }
+
+  /** Asks whether the amendment inherits, and says what. @param {import("#api").Schemas["Question"]} question Its motion. */
+  #inheritance(question) {
+    const { form } = this;
+    const sentences = [
+      t("chair.floor.inherits.exclusions"),
+      isByHeads({ rules: {}, ...question }) ? t("chair.floor.inherits.heads") : "",
+      question.rules?.ties ? t("chair.floor.inherits.ties") : "",
+    ];
+    const onChange = (inherits) => form.set({ inherits });
+    return checkbox("inherits", t("chair.floor.inherits"), form.values.inherits, onChange, sentences.join(" "));
   }
 
   /** @param {number | undefined} decimals The decimal places of the members' weights. */
@@ -55,21 +70,25 @@ export class Floor extends Component {
       apply();
       form.set({ motion });
     };
-    const contest = new ContestForm(desk, motion, 0, change, { ...NO_ROLL, voters: members, weight, decimals });
+    const parent = this.#amendable.find(({ id }) => id === form.values.amends);
+    const amends = parent?.id;
+    const inheritsHeads = parent && form.values.inherits && isByHeads({ rules: {}, ...parent.questions[0] });
+    const weights = inheritsHeads ? { weight: members, decimals: 0 } : { weight, decimals };
+    const contest = new ContestForm(desk, motion, 0, change, { ...NO_ROLL, voters: members, ...weights });
     const onInput = (text) => contest.change({ text });
-    const amends = this.#amendable.find(({ id }) => id === form.values.amends)?.id;
     const motions = [{ id: "", title: t("chair.floor.amends.none") }, ...this.#amendable];
     const options = motions.map(({ id, title }) => /** @type {[string, string]} */ ([id, title]));
     const words = motion.candidates.map(({ name }) => name).join(" · ");
     const content = html`
       ${form.field("motion", { label: t("chair.floor.text"), value: motion.text, maxlength: 2000, onInput })}
       ${options.length > 1 ? form.field("amends", { label: t("chair.floor.amends"), value: amends ?? "", options }) : nothing}
+      ${parent ? this.#inheritance(parent.questions[0]) : nothing}
       ${majorityFields(contest, motion.rules, (rules) => contest.set(rules))}
       ${moreFields({ id: "floor-answers", label: t("chair.floor.answers", { words }), content: answerFields(contest) })}
       ${button(t("chair.floor.add"), { kind: "main", type: "submit" })}`;
     const fields = form.view(content, () => this.#add(motion, amends));
     return [
-      button(t("chair.floor"), { id: "open-floor", onClick: () => this.#open() }),
+      button(t("chair.floor"), { id: "open-floor", onClick: () => this.open() }),
       this.dialog.view(t("chair.floor"), fields),
     ];
   }
@@ -80,7 +99,8 @@ export class Floor extends Component {
     const fault = firstFault([motion]);
     if (fault) return desk.refuse(fault.field, fault.text);
     await this.steps.controls.run(async () => {
-      const vote = await api.post(`${desk.meetingPath}/votes`, { contests: [tidyContest(motion)], amends });
+      const inherits = amends && form.values.inherits;
+      const vote = await api.post(`${desk.meetingPath}/votes`, { contests: [tidyContest(motion)], amends, inherits });
       form.clear();
       this.dialog.close();
       this.steps.business.choose(vote.id);

@@ -25,7 +25,7 @@ import { Obstacles } from "./obstacles.mjs";
 import { presenceView, roomSees } from "./room-side.mjs";
 import { runningOrder } from "./running-order.mjs";
 import { Tellers } from "./tellers.mjs";
-import { held, putFirst, waiting } from "./votes.mjs";
+import { held, isAboutMotions, putFirst, waiting } from "./votes.mjs";
 
 /** In a large hall these events come every second. They change neither results, nor notes, nor tellers. */
 const NUMBERS = ["presence", "turnout"];
@@ -49,6 +49,7 @@ export class Screen extends Component {
   members = new Members(this.controls);
   focus = new Focus(this.steps, this.members, {
     amend: (vote) => this.#edit({ id: vote.id }),
+    move: (motion) => this.floor.open(motion.id),
     elect: () => this.#edit(newVote(this.desk.meeting, [newElection()])),
   });
   obstacles = new Obstacles(this.desk);
@@ -168,7 +169,7 @@ export class Screen extends Component {
     const vote = meeting.votes.find(({ id }) => id === this.#editor.vote.id);
     const isTooLate = vote && held(meeting).includes(vote);
     return html`<div class="amending card">
-      <h2 id="amending" tabindex="-1">${vote ? t("chair.amend.of", vote) : t("chair.floor.election")}</h2>
+      <h2 id="amending" tabindex="-1">${vote ? t(isAboutMotions(vote) ? "desk.correct.of" : "chair.amend.of", vote) : t("chair.floor.election")}</h2>
       ${isTooLate ? notice({ kind: "warn", text: t("refused.NotADraft") }) : nothing} ${this.#editor.form()}</div>`;
   }
 

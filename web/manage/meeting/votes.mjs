@@ -26,6 +26,12 @@ export const held = ({ votes }) => votes.filter(({ eid }) => eid);
 export const hasCandidates = ({ questions, question_ids: ids }) =>
   questions.some(({ method }, number) => !traitsOf(method).isMotion || ids?.[number]?.nominee);
 
+/** Whether it has only motions. @param {import("#api").Schemas["ElectionView"]} vote */
+export const isAboutMotions = (vote) => !(hasCandidates(vote) || isAllUnopposed(vote));
+
+/** Whether another vote can amend it. @param {import("#api").Schemas["ElectionView"]} vote */
+export const isAmendable = (vote) => vote.questions.length === 1 && isAboutMotions(vote);
+
 /** For adding a vote. It says whether it is named only if the meeting's votes are otherwise. */
 export const ownNaming = ({ election }, { named = election.named }) => (named === election.named ? {} : { named });
 

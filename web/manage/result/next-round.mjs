@@ -54,8 +54,8 @@ export function roundKind(results) {
   return kinds.includes("") ? "" : kinds[0];
 }
 
-/** @param {string} typed */
-const namesIn = (typed = "") => [...new Set(typed.split("\n").map((name) => name.trim()))].filter(Boolean);
+/** Lists the names that were typed, one to a line. @param {string} typed */
+export const namesIn = (typed = "") => [...new Set(typed.split("\n").map((name) => name.trim()))].filter(Boolean);
 
 /**
  * Asks which of the question's limits each new candidate belongs to, or for the details from which that follows.
@@ -168,7 +168,7 @@ const tidyAnswers = (answers = {}) =>
   Object.fromEntries(Object.entries(answers).map(([detail, answer]) => [detail, tidyText(answer)]));
 
 /** The fields of POST …/second-round. A lone candidate faces Yes and No, or one vote would elect her. @param {string} id */
-export const roundBody = (id) => ({ ...changesTo(id), yes_no_if_alone: true });
+export const roundBody = (id) => ({ ...changesTo(id), yes_no_if_alone: true, decide_ties: true });
 
 /** What the organiser has changed about the round. @param {string} id */
 function changesTo(id) {

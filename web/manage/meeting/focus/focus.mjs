@@ -16,10 +16,11 @@ import { Annulling } from "../annulling.mjs";
 import { awaitsHands } from "../business.mjs";
 import { Hands } from "../hands.mjs";
 import { numberOfItem } from "../item-state.mjs";
-import { hasCandidates, held, waiting } from "../votes.mjs";
+import { hasCandidates, held, isAboutMotions, isAmendable, waiting } from "../votes.mjs";
 import { cardView } from "./card.mjs";
 import { endingCard } from "./ending.mjs";
 import { HeldVote } from "./held-vote.mjs";
+import { LateNominations } from "./late-nominations.mjs";
 import { OpenVote } from "./open-vote.mjs";
 import { WaitingVote } from "./waiting-vote.mjs";
 import { obstaclesIn } from "./warnings.mjs";
@@ -34,7 +35,8 @@ import { obstaclesIn } from "./warnings.mjs";
 export class Focus {
   /**
    * @param {import("./steps.mjs").Steps} steps @param {import("../members.mjs").Members} members
-   * @param {{amend: (vote: Vote) => unknown, elect: () => unknown}} editing These open the editor.
+   * @param {{amend: (vote: Vote) => unknown, move: (motion: Vote) => unknown, elect: () => unknown}} editing
+   *   These open the editor, or the form for an amendment.
    */
   constructor(steps, members, editing) {
     const { business, controls, desk } = steps;
@@ -47,6 +49,7 @@ export class Focus {
     this.rulings = new Rulings(desk, () => business.loadResults(true).then(controls.refresh));
     this.waiting = new WaitingVote(this);
     this.open = new OpenVote(this);
+    this.nominations = new LateNominations(steps);
     this.held = new HeldVote(this);
   }
 
@@ -84,7 +87,7 @@ export class Focus {
     return [
       numberOfItem(business, id),
       motion ? t("meeting.amends", { title: motion.title }) : kind,
-      repeats ? t("meeting.repeat") : "",
+      business.vote(repeats)?.eid ? t("meeting.repeat") : "",
     ];
   }
 
@@ -99,8 +102,9 @@ export class Focus {
 
   /** @param {Vote} vote */
   amendLink(vote) {
-    const label = t(hasCandidates(vote) || isAllUnopposed(vote) ? "chair.amend.candidates" : "chair.amend");
-    return this.desk.isObserver ? nothing : linkButton(label, () => this.editing.amend(vote));
+    const label = t(isAboutMotions(vote) ? "desk.correct" : "chair.amend.candidates");
+    const moving = isAmendable(vote) ? linkButton(t("desk.move"), () => this.editing.move(vote)) : nothing;
+    return this.desk.isObserver ? nothing : [moving, linkButton(label, () => this.editing.amend(vote))];
   }
 
   /** @param {Item} item @returns {Content} */
@@ -128,9 +132,17 @@ export class Focus {
     const ruling = results ? rulings.link(results, vote) : nothing;
     const status = results ? rulings.status(results) : nothing;
     const isDue = business.entriesOf(vote.id).length > 0;
+    const isFixed = Boolean(vote.declared_at || results?.rulings?.length);
+    const nominating = results && isFixed ? this.nominations.view(vote, results) : nothing;
     if (vote.declared_at) {
       const tag = { text: t("desk.tag.declared"), kind: /** @type {const} */ ("good") };
-      return { tag, body, warnings: status, tools: [ruling, this.#dropLink(vote)], buttons: steps.onward(vote.id) };
+      return {
+        tag,
+        body,
+        warnings: status,
+        tools: [ruling, this.dropLink(vote)],
+        buttons: [steps.onward(vote.id), nominating],
+      };
     }
     const declare = async () => {
       business.choose(vote.id);
@@ -150,19 +162,30 @@ export class Focus {
         steps.runningNotice(),
         lacksQuorum ? notice({ kind: "warn", text: t("desk.declare.inquorate") }) : nothing,
       ],
-      tools: [this.amendLink(vote), ruling, this.#dropLink(vote)],
+      tools: [isFixed ? nothing : this.amendLink(vote), ruling, this.dropLink(vote)],
       buttons: mayDeclare
-        ? [controls.button(t("desk.declare"), declare, "main"), steps.later(vote.id)]
-        : steps.onward(vote.id),
+        ? [controls.button(t("desk.declare"), declare, "main"), nominating, steps.later(vote.id)]
+        : [steps.onward(vote.id), nominating],
     };
   }
 
-  /** Dropping an unopposed item also undoes its declaration. @param {Vote} vote */
-  #dropLink(vote) {
+  /** Draws the link that drops an item, which also undoes its declaration. Waiting amendments fall with their motion. @param {Vote} vote */
+  dropLink(vote) {
     const { desk, steps } = this;
     if (desk.isObserver) return nothing;
-    const question = steps.controls.question("desk.drop", t("desk.drop.text"), () => act(desk, "cancel", {}, vote));
+    const drop = async () => {
+      for (const item of this.#withAmendments(vote)) await act(desk, "cancel", {}, item);
+    };
+    const text = t(isAboutMotions(vote) ? "desk.drop.motion" : "desk.drop.text");
+    const question = steps.controls.question("desk.drop", text, drop);
     return [linkButton(t("desk.drop"), () => ask("desk.drop")), question];
+  }
+
+  /** Lists the waiting amendments to a vote, and then the vote. @param {Vote} vote @returns {Vote[]} */
+  #withAmendments(vote) {
+    const { business } = this.steps;
+    const amendments = waiting(business.meeting).filter(({ id }) => business.item(id)?.amends === vote.id);
+    return [...amendments.flatMap((amendment) => this.#withAmendments(amendment)), vote];
   }
 
   /** @param {string} since @returns {Card} */
