@@ -26,7 +26,7 @@ from .election.erasing import EraseUser, Kept, KeptRoll, Part
 from .election.exclusions import ChangeExclusion
 from .election.giving_up import GiveUp
 from .election.guests import MarkGuest
-from .election.instructions import DirectProxy, InstructHolder
+from .election.instructions import DirectContests, DirectProxy, InstructHolder
 from .election.lost_code_file import DeclareCodeFileLost
 from .election.mail import ClaimMail, MailAgain, MailFailedAgain, MailOutcome, OrderMail, RecordBounce, ReportMail
 from .election.meetings import AddVote, BeginMeeting, CallMeeting, EndMeeting, MarkAttendance, OrderAgenda

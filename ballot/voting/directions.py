@@ -9,6 +9,7 @@ from typing import Annotated, Literal
 import msgspec
 
 from ..ledger.format.frame import frame, frame_hash
+from .contests.model import QuestionIds
 from .definitions.question import Question
 from .drafts.draft import ElectionDraft
 from .drafts.questions.as_contests import contests_of
@@ -60,14 +61,29 @@ def motion_id(
         return motion_id(drafts, repeats, earlier, earlier_keys.index(key))
     if question < len(earlier_keys) and earlier_keys[question] not in keys:
         return motion_id(drafts, repeats, earlier, question)
+    return first_motion_id(vote, key)
+
+
+def first_motion_id(vote: bytes, key: str) -> bytes:
+    """Derives the id of a motion that was first drafted in this vote, under this `question_key`."""
     return frame_hash("motion", vote, key.encode())[:16]
 
 
-def _question_keys(draft: ElectionDraft) -> list[str]:
-    """Identifies each question within its draft. One contest may have a Yes/No question for each of its nominees."""
+def question_ids(draft: ElectionDraft) -> list[QuestionIds]:
+    """Returns the ids behind each question, even if the draft records none."""
     if draft.question_ids:
-        return [f"{ids.contest} {ids.nominee}".strip() for ids in draft.question_ids]
-    return [contest.id for contest in contests_of(draft)[: len(draft.questions)]]
+        return draft.question_ids
+    contests = contests_of(draft)[: len(draft.questions)]
+    return [QuestionIds(contest.id, [candidate.id for candidate in contest.candidates]) for contest in contests]
+
+
+def question_key(ids: QuestionIds) -> str:
+    """Identifies a question within its draft. One contest may have a Yes/No question for each of its nominees."""
+    return f"{ids.contest} {ids.nominee}".strip()
+
+
+def _question_keys(draft: ElectionDraft) -> list[str]:
+    return list(map(question_key, question_ids(draft)))
 
 
 def as_instructions(text: str, answers: Sequence[MotionAnswer], labels: Mapping[Choice, str], length: int) -> str:

@@ -29,7 +29,7 @@ from .election.erasing import AddressesKept, PrivateErased, person_erased
 from .election.exclusions import ExclusionChanged
 from .election.giving_up import ElectionGivenUp
 from .election.guests import GuestMarked
-from .election.instructions import HolderInstructed, ProxyDirected
+from .election.instructions import ContestsDirected, HolderInstructed, ProxyDirected
 from .election.lost_code_file import CodeFileLost
 from .election.mail import MailBounced, MailClaimed, MailOrdered, MailReported
 from .election.meetings import AgendaOrdered, AttendanceChanged, MeetingBegan, MeetingCalled, MeetingEnded, VoteAdded

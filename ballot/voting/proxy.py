@@ -25,6 +25,10 @@ def directing(election: bytes, voter: bytes, holder: bytes, turn: int, digest: b
     return frame("proxy-directions", election, voter, holder, u64(turn), digest)
 
 
+def directing_contests(election: bytes, voter: bytes, holder: bytes, turn: int, digest: bytes) -> bytes:
+    return frame("proxy-contests", election, voter, holder, u64(turn), digest)
+
+
 def holder_commitment(salt: bytes, holder: bytes) -> bytes:
     return frame_hash("named-holder", salt, holder)
 

@@ -552,6 +552,7 @@ class Proxy(TableRow, frozen=True):
     instructed_at: int = 0  # The entry whose private part has this voter's instructions for the holder.
     directed: bool = False  # That entry has answers to motions.
     agreed_at: int = 0  # The entry in which this voter agreed to hold everybody's proxies, and to be known by her id.
+    contests_at: int = 0  # The entry whose private part has this voter's answers to contested elections.
 
 
 @table("named_holders")

@@ -6,26 +6,37 @@ from typing import Annotated
 
 import msgspec
 
-from ...projections.meetings.directions import read_directions
+from ...projections.meetings.directions import AgendaMotion, Directions, read_directions
 from ...projections.roll import proxies
 from ...voting import commands as c
+from ...voting.definitions.looks import check_shown
+from ...voting.definitions.question import InvalidChoice
 from ...voting.directions import MOST_ANSWERS, SUBJECT_LENGTH, Choice, MotionAnswer, shortened
 from ...voting.election.corrections import MOST_LETTERS
+from ...voting.meetings.contest_answers import ECHO_LENGTH, ContestAnswer, Mark
+from ...voting.meetings.contest_lineage import AgendaContest
 from ..plumbing.fields import SignedSalt
-from ..plumbing.parse import B64, Input, doc
+from ..plumbing.parse import B64, Input, decode, doc
 from ..plumbing.problems import Refused
 from ..services import Services
-from ..views.motions import standing_motions
+from ..views.motions import standing_items
 from .proxies import ProxyPlace, Signature, signed_by, signer_for
 from .proxy_mail import ProxyMail
 from .texts import tidy_text
 
 SALT_BYTES = 32
+TEXT_LIMIT = (
+    f"At most {MOST_LETTERS} characters, unless the proxy has answers to contests, whose summary it may repeat."
+)
 
 
 class InstructionsBody(Input, frozen=True):
-    text: Annotated[str, msgspec.Meta(max_length=MOST_LETTERS), doc("If empty, it withdraws the instructions.")]
+    text: Annotated[str, msgspec.Meta(max_length=ECHO_LENGTH), doc(f"If empty, it withdraws the text. {TEXT_LIMIT}")]
     salt: SignedSalt = None
+
+
+class _OwnText(Input, frozen=True):
+    text: Annotated[str, msgspec.Meta(max_length=MOST_LETTERS)]
 
 
 class AnswerBody(Input, frozen=True):
@@ -34,12 +45,22 @@ class AnswerBody(Input, frozen=True):
     answer: Choice
 
 
+class ContestAnswerBody(Input, frozen=True):
+    contest: Annotated[B64, doc("The `id` of one of the meeting's contests.")]
+    wording: Annotated[B64, doc("That contest's `wording`, which is a hash.")]
+    marks: Annotated[list[Mark], doc("In the order of preference, if the ballot has one. Without any, she abstains.")]
+
+
 class DirectionsBody(Input, frozen=True):
-    """A motion without an answer is left to the holder."""
+    """A motion or a contest without an answer is left to the holder."""
 
     answers: Annotated[list[AnswerBody], msgspec.Meta(max_length=MOST_ANSWERS)]
-    text: Annotated[str, msgspec.Meta(max_length=MOST_LETTERS)] = ""
+    text: Annotated[str, msgspec.Meta(max_length=ECHO_LENGTH), doc(TEXT_LIMIT)] = ""
     salt: SignedSalt = None
+    contest_answers: Annotated[
+        Annotated[list[ContestAnswerBody], msgspec.Meta(max_length=MOST_ANSWERS)] | None,
+        doc("They replace the earlier ones, which stay if this is left out."),
+    ] = None
 
 
 async def instruct_holder(
@@ -49,6 +70,7 @@ async def instruct_holder(
     text = tidy_text(body.text, "the text")
     salt = _salt(body.salt)
     proxy = await _given_proxy(services, place, voter)
+    _check_length(body.text, proxy)
     signed = signed_by(place, await signer_for(services, place, voter), signature)
     parties = place.row.election, place.by, voter, proxy.holder
     await services.record(c.InstructHolder(secrets.token_bytes(16), *parties, text, salt, *signed))
@@ -64,10 +86,22 @@ async def direct_proxy(
     text = tidy_text(body.text, "the text")
     salt = _salt(body.salt)
     proxy = await _given_proxy(services, place, voter)
-    answers = await _with_subjects(services, place, proxy, body.answers)
+    _check_length(body.text, proxy)
+    async with services.reading() as connection:
+        items = await standing_items(connection, services, place.row.election)
+        # A refusal must not tell an organiser what the member had answered.
+        forms = {} if place.by else await read_directions(connection, services.private, place.draft, [proxy])
+    stored = forms.get(voter, Directions(""))
+    answers = _motion_answers(body.answers, items.motions, stored)
+    contest_answers = _contest_answers(body.contest_answers or (), items.contests, stored)
     signed = signed_by(place, await signer_for(services, place, voter), signature)
     parties = place.row.election, place.by, voter, proxy.holder
-    await services.record(c.DirectProxy(secrets.token_bytes(16), *parties, text, answers, salt, *signed))
+    command = secrets.token_bytes(16)
+    # An empty list needs the newer event only if it withdraws something, or is part of what was signed.
+    if contest_answers or (body.contest_answers is not None and (proxy.contests_at or signature)):
+        await services.record(c.DirectContests(command, *parties, text, answers, contest_answers, salt, *signed))
+    else:
+        await services.record(c.DirectProxy(command, *parties, text, answers, salt, *signed))
     await _tell_member(services, place, proxy)
 
 
@@ -77,18 +111,20 @@ async def _tell_member(services: Services, place: ProxyPlace, proxy: proxies.Pro
         await ProxyMail(services, place.row, place.draft).instructed(proxy.voter)
 
 
-async def _with_subjects(
-    services: Services, place: ProxyPlace, proxy: proxies.ProxyRow, answers: Sequence[AnswerBody]
+def _check_length(text: str, proxy: proxies.ProxyRow) -> None:
+    """Refuses a long text as a malformed body, unless it may repeat a summary."""
+    if not proxy.contests_at:
+        decode(_OwnText, msgspec.json.encode({"text": text}))
+
+
+def _motion_answers(
+    answers: Sequence[AnswerBody], motions: Sequence[AgendaMotion], stored: Directions
 ) -> list[MotionAnswer]:
     """Refuses an answer to an earlier wording, unless the member only keeps one that she gave to it.
 
     This only spares her a form that is out of date. What counts is the comparison on the holder's phone.
     """
-    async with services.reading() as connection:
-        motions = await standing_motions(connection, services, place.row.election)
-        # A refusal must not tell an organiser what the member had answered.
-        stored = {} if place.by else await read_directions(connection, services.private, place.draft, [proxy])
-    subjects = {(kept.motion, kept.wording): kept.subject for form in stored.values() for kept in form.answers or ()}
+    subjects = {(kept.motion, kept.wording): kept.subject for kept in stored.answers or ()}
     subjects |= {(motion.id, motion.wording): shortened(motion.question.text, SUBJECT_LENGTH) for motion in motions}
     checked: dict[bytes, MotionAnswer] = {}
     for number, answer in enumerate(answers, 1):
@@ -103,6 +139,35 @@ async def _with_subjects(
         else:
             raise Refused("UnknownMotion", f"the motion of answer {number} is not on the agenda")
     return list(checked.values())
+
+
+def _contest_answers(
+    answers: Sequence[ContestAnswerBody], contests: Sequence[AgendaContest], stored: Directions
+) -> list[ContestAnswer]:
+    """Checks each answer against its ballot, unless the member only keeps it as it is stored."""
+    kept = {answer.framed(): answer for answer in stored.contest_answers}
+    checked: dict[bytes, ContestAnswer] = {}
+    for number, body in enumerate(answers, 1):
+        answer = ContestAnswer(bytes(body.contest), bytes(body.wording), body.marks)
+        label = f"contest answer {number}"
+        if answer.contest in checked:
+            raise Refused("BadRequest", f"{label} is the second one to its contest")
+        checked[answer.contest] = kept.get(answer.framed()) or _on_ballot(answer, contests, label)
+    return list(checked.values())
+
+
+def _on_ballot(answer: ContestAnswer, contests: Sequence[AgendaContest], label: str) -> ContestAnswer:
+    """Adds what the member saw. Raises Refused, DefinitionError."""
+    rounds = {contest.wording: contest for contest in contests if contest.id == answer.contest}
+    if not rounds:
+        raise Refused("UnknownMotion", f"the contest of {label} is not on the agenda")
+    if answer.wording not in rounds:
+        raise Refused("WordingChanged", f"the ballot of {label} has changed: read it again")
+    check_shown([mark.name for mark in answer.marks if not mark.candidate], f"{label}, written name")
+    try:
+        return rounds[answer.wording].answer(answer.marks)
+    except InvalidChoice as error:
+        raise Refused("BadRequest", f"{label} is not a valid ballot: {error.reason}") from error
 
 
 def _salt(given: B64 | None) -> bytes:

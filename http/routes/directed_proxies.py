@@ -58,7 +58,7 @@ class DirectedProxies(Routes):
 
     @route(f"GET {MEETING}/motions", "user", "UnknownElection", etag=True, by_code=True)
     async def motions(self, user: bytes, election: bytes) -> MotionList:
-        """The motions that a member can answer for the holder of her proxy."""
+        """The motions and contests that a member can answer for the holder of her proxy."""
         return await motion_list(self._services, user, election)
 
     @route(
@@ -77,7 +77,7 @@ class DirectedProxies(Routes):
         body: DirectionsBody,
         signature: Signature = UNSET,
     ) -> None:
-        """Answer a meeting's motions for the holder of one's own proxy, in place of earlier answers and instructions.
+        """Answer a meeting's motions and contests for the holder of one's own proxy, in place of an earlier form.
 
         Only these two can read them, and nothing enforces them.
         """

@@ -1,7 +1,8 @@
 """How the API shows proxies, and offers of them."""
 
+from collections.abc import Sequence
 from datetime import datetime
-from typing import Annotated, Literal
+from typing import Annotated, Literal, get_args
 
 import msgspec
 
@@ -14,6 +15,7 @@ from ...voting.definitions.language import Language
 from ...voting.definitions.moment import to_time
 from ...voting.directions import Choice, as_instructions
 from ...voting.election.corrections import MOST_LETTERS
+from ...voting.meetings.contest_answers import ContestAnswer, Mark, summary_lines, without_summary
 from ..plumbing.fields import MemberNumber, RollMember
 from ..plumbing.parse import B64, doc
 from ..services import Services
@@ -37,11 +39,28 @@ class AnswerView(msgspec.Struct, frozen=True):
     subject: Annotated[str, doc("The beginning of its question.")]
 
 
-class DirectionsView(msgspec.Struct, frozen=True):
-    """The member's own `text`, and her `answers`. A motion without an answer is left to the holder."""
+class ContestAnswerView(msgspec.Struct, frozen=True):
+    """A member's marks, with what she saw of the ballot."""
 
-    text: str
+    contest: Annotated[B64, doc("The `id` of one of the meeting's contests.")]
+    wording: Annotated[B64, doc("The hash of the ballot as the member saw it.")]
+    marks: Annotated[list[Mark], doc("In her order. Without any, she abstains.")]
+    subject: Annotated[str, doc("The beginning of its question.")]
+    method: Annotated[str, doc("How the ballot was to be marked and counted.")]
+    grades: Annotated[list[str], doc("The scale of a method with grades, the best first.")]
+    max_points: Annotated[int, doc("The top of the scale of a method with points, or else 0.")]
+    seats: Annotated[int, doc("How many were to be elected.")]
+    round: Annotated[int, doc("The round that she answered, from 1.")]
+    candidates: Annotated[list[str], doc("The ids of all who stood.")]
+
+
+class DirectionsView(msgspec.Struct, frozen=True):
+    """A member's form. A motion or a contest without an answer is left to the holder."""
+
+    text: Annotated[str, doc("A line for each of the `contest_answers`, and then her `own_text`.")]
     answers: list[AnswerView]
+    own_text: Annotated[str, doc("What she wrote herself.")]
+    contest_answers: list[ContestAnswerView]
 
 
 class NamedHolderView(msgspec.Struct, frozen=True):
@@ -68,6 +87,7 @@ class ProxyView(msgspec.Struct, frozen=True):
     present: Annotated[bool, doc("The member is at the meeting.")] = False
     directed: Annotated[bool, doc("The instructions are a form with answers.")] = False
     directions: Annotated[DirectionsView | None, doc("That form, only for the member and the holder.")] = None
+    contests_directed: Annotated[bool, doc("The form has answers to contests.")] = False
 
 
 class OfferedMember(msgspec.Struct, frozen=True):
@@ -130,6 +150,7 @@ def proxy_view(proxy: proxies.ProxyRow, member: MemberView, holder: MemberView) 
         instructed=bool(proxy.instructed_at),
         present=proxy.is_present,
         directed=proxy.is_directed,
+        contests_directed=bool(proxy.contests_at),
     )
 
 
@@ -137,14 +158,30 @@ def with_directions(view: ProxyView, directions: Directions | None, language: La
     """Adds what only the member and the holder may read."""
     if directions is None:
         return view
-    text, answers = directions
+    text, answers, contest_answers = directions
     if answers is None:
         return msgspec.structs.replace(view, instructions=text or None)
     words = catalogue(language)
     labels = {answer.answer: words(f"answer.{answer.answer.title()}") for answer in answers}
     views = [AnswerView(B64(answer.motion), B64(answer.wording), answer.answer, answer.subject) for answer in answers]
-    summary = as_instructions(text, answers, labels, MOST_LETTERS)
-    return msgspec.structs.replace(view, instructions=summary or None, directions=DirectionsView(text, views))
+    lines = summary_lines(contest_answers, words("answer.Abstain"))
+    own_text = _own_text(text, contest_answers)
+    summary = "\n".join([*lines, as_instructions(own_text, answers, labels, MOST_LETTERS)]).strip()
+    contest_views = list(map(_contest_answer_view, contest_answers))
+    form = DirectionsView("\n".join([*lines, own_text]).strip(), views, own_text, contest_views)
+    return msgspec.structs.replace(view, instructions=summary or None, directions=form)
+
+
+def _own_text(text: str, answers: Sequence[ContestAnswer]) -> str:
+    """Takes the summary out of a stored text, which may be signed with it. The language may have changed since."""
+    for language in get_args(Language) if answers and "→" in text else ():
+        text = without_summary(text, summary_lines(answers, catalogue(language)("answer.Abstain")))
+    return text
+
+
+def _contest_answer_view(answer: ContestAnswer) -> ContestAnswerView:
+    ids = {"contest": B64(answer.contest), "wording": B64(answer.wording)}
+    return ContestAnswerView(**msgspec.structs.asdict(answer) | ids)
 
 
 def named_holder_view(naming: Naming, member: MemberView, cap: int, *, is_own: bool) -> NamedHolderView:

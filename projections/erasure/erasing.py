@@ -30,7 +30,7 @@ OWN = ("UserRegistered", "PasswordChanged", "TrusteeInvited")
 ROLLS = ("VotersAdded", "VotersKept", "AddressesKept")
 DRAFTS = ("ElectionDrafted", "ElectionAmended", "AttachmentStored", "NominationsCalled")
 MAIL = ("MailClaimed", "MailReported", "MailBounced")
-ABOUT_A_MEMBER = ("ExclusionChanged", "HolderInstructed", "ProxyDirected", "HolderAgreed")
+ABOUT_A_MEMBER = ("ExclusionChanged", "HolderInstructed", "ProxyDirected", "ContestsDirected", "HolderAgreed")
 
 _NAMED = "select index, kind, public from ledger_entry where index = any(%b::bigint[]) order by index"
 _ORGANISED = "select election from elections where organiser = any(%b::bytea[])"
@@ -74,7 +74,7 @@ _ABOUT_VOTERS = " union all ".join(
           and index between (select drafted_at from elections where election = %(election)b) and {last}"""
     for kinds, last in (
         ("'VotersAdded', 'VotersKept'", "(select max(at) from roll where election = %(election)b)"),
-        ("'ExclusionChanged', 'HolderInstructed', 'ProxyDirected', 'HolderAgreed'", "%(before)b"),
+        ("'ExclusionChanged', 'HolderInstructed', 'ProxyDirected', 'ContestsDirected', 'HolderAgreed'", "%(before)b"),
         ("'NominationTextStored'", "%(before)b"),
     )
 )

@@ -28,7 +28,9 @@ _PEOPLE = _parts_of("kind in ('UserRegistered', 'PasswordChanged')")
 _INVITED = _parts_of("kind = 'TrusteeInvited'")
 _DRAFTS = _parts_of("kind in ('ElectionDrafted', 'ElectionAmended')")
 _CALLS = _parts_of("kind = 'NominationsCalled'")
-_ABOUT_A_MEMBER = _parts_of("kind in ('ExclusionChanged', 'HolderInstructed', 'ProxyDirected', 'HolderAgreed')")
+_ABOUT_A_MEMBER = _parts_of(
+    "kind in ('ExclusionChanged', 'HolderInstructed', 'ProxyDirected', 'ContestsDirected', 'HolderAgreed')"
+)
 _ACCOUNT = "select user_id from accounts where tag = %b"
 _ROLLS = """
 select election, voter, address_at, kind, status = 'draft' and weight is null

@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from ...ledger.turns import take_turn
 from ...voting.drafts.documents import decode_draft
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.meetings.agenda import AgendaItem
@@ -49,6 +50,20 @@ async def wording_at_beginning(connection: Connection, private: PrivateReader, m
         drafts=drafts,
         motions=Lineage([row.election for row in rows]).motions(),
     )
+
+
+async def draft_versions(
+    connection: Connection, private: PrivateReader, vote: queries.ElectionRow
+) -> dict[int, ElectionDraft]:
+    """Reads all versions of a vote's draft that are left, by their entries."""
+    versions = await select(connection, _DRAFT_VERSIONS, (vote.drafted_at, vote.draft_at or 0, vote.election))
+    indexes = [index for index, public in versions if named_in(public, "election") == vote.election]
+    entries = await private.entries(connection, indexes)
+    drafts = {}
+    for index, entry in entries.items():
+        await take_turn()
+        drafts[index] = decode_draft(entry.private or b"")
+    return drafts
 
 
 async def _draft_at(

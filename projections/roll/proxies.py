@@ -35,11 +35,13 @@ class ProxyRow:
     is_present: bool
     is_directed: bool
     holder_agreed: bool
+    contests_at: int | None
 
 
 _IN_FORCE = f"""
 select voter, holder, signer, given_by, given_us, turn, instructed_at, {IS_REPRESENTED} as is_represented,
-       {is_present("proxies.election", "proxies.voter")} as is_present, directed is true as is_directed,
+       {is_present("proxies.election", "proxies.voter")} as is_present, contests_at,
+       directed is true or contests_at is not null as is_directed,
        (select agreed_at > 0 from proxies as holding
         where election = proxies.election and voter = proxies.holder) is true as holder_agreed,
        exists (select from elections cross join lateral (

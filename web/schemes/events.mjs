@@ -46,6 +46,7 @@ export const KINDS = {
   ForkRecorded: { lost_header: blob, lost_proof: list(hash), lost_note: blob, kept_header: blob, kept_proof: list(hash), kept_note: blob },
   ElectionGivenUp: { order: optional(bytes(112)), election: id, eid: hash, by: blob, missing: list(pair(positive, rsa3072)), reason: statement },
   GuestMarked: { election: id, voter: id, guest: truth },
+  ContestsDirected: { election: id, by: blob, voter: id, holder: id, digest: hash, withdrawn: truth, signer: optional(hash), signature: optional(bytes(64)) },
   HolderInstructed: { election: id, by: blob, voter: id, holder: id, digest: hash, signer: optional(hash), signature: optional(bytes(64)) },
   ProxyDirected: { election: id, by: blob, voter: id, holder: id, digest: hash, signer: optional(hash), signature: optional(bytes(64)) },
   CodeFileLost: { election: id, vote: optional(id) },
@@ -173,6 +174,7 @@ export const LIFE_CYCLE = {
   ExclusionChanged: when(["draft"], "ballots", "ChangedAfterFreeze"),
   ElectionGivenUp: when(["closed", "published"], "ballots", "GivenUpWrongly"),
   GuestMarked: when(["draft"], "ballots", "OutsideMeeting"),
+  ContestsDirected: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   HolderInstructed: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   ProxyDirected: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   CodeFileLost: when(["draft"], "ballots", "OutsideMeeting"),
@@ -302,7 +304,7 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
 
 /**
  * What an entry of these kinds records if it has a private part.
@@ -312,7 +314,7 @@ export const MEANINGS = new Map([["ElectionCancelled", "ElectionConcluded"], ["R
 
 /** The kinds and meanings in each group that readers can choose. */
 export const GROUPS = {
-  preparation: ["AttachmentStored", "BallotFilled", "CeremonyStarted", "CodeFileLost", "CodesGiven", "CommitteeChanged", "DealDisputed", "ElectionAmended", "ElectionDrafted", "ElectionHandedOver", "ElectionPassedOn", "HolderAgreed", "HolderInstructed", "HolderNamed", "HolderReleased", "KeyConfirmed", "KeyDealt", "MixKeyDropped", "MixTrusteeEnrolled", "NominationChanged", "NominationTextStored", "NominationsCalled", "ProxyDirected", "ProxyGiven", "ProxyTakenBack", "TrusteeEnrolled", "TrusteeInvited", "TrusteeKeyDropped", "TrusteeWithdrawn", "VoterChanged", "VotersAdded"],
+  preparation: ["AttachmentStored", "BallotFilled", "CeremonyStarted", "CodeFileLost", "CodesGiven", "CommitteeChanged", "ContestsDirected", "DealDisputed", "ElectionAmended", "ElectionDrafted", "ElectionHandedOver", "ElectionPassedOn", "HolderAgreed", "HolderInstructed", "HolderNamed", "HolderReleased", "KeyConfirmed", "KeyDealt", "MixKeyDropped", "MixTrusteeEnrolled", "NominationChanged", "NominationTextStored", "NominationsCalled", "ProxyDirected", "ProxyGiven", "ProxyTakenBack", "TrusteeEnrolled", "TrusteeInvited", "TrusteeKeyDropped", "TrusteeWithdrawn", "VoterChanged", "VotersAdded"],
   voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionReissued", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded"],
   result: ["BallotsPublished", "BoardAttested", "BoardRejected", "CountAbandoned", "CountAllowed", "CountAttested", "ElectionConcluded", "ElectionGivenUp", "MixCancelled", "MixKeyLost", "MixPartSent", "MixStarted", "MixStepAttested", "NamedBallotsPublished", "NomineeRulingMade", "RemarksWritten", "RulingMade", "RulingTakenBack", "TallyAttested", "TallyPublished", "TallySeeds", "TieConceded", "TrusteeKeyLost", "TrusteeKeyReleased", "UnopposedRulingMade", "UnopposedRulingTakenBack", "VoteAnnulled", "WithdrawalsAnnulled"],
   meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "RollCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],

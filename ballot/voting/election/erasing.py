@@ -119,7 +119,7 @@ ERASABLE = frozenset(
         *("UserRegistered", "PasswordChanged", "VotersAdded", "VotersKept", "AddressesKept", "TrusteeInvited"),
         *("MailClaimed", "MailReported", "MailBounced", "ElectionDrafted", "ElectionAmended", "AttachmentStored"),
         *("AgendaWritten", "RemarksWritten", "ExclusionChanged", "HolderInstructed", "ProxyDirected", "HolderAgreed"),
-        *("NominationsCalled", "NominationTextStored"),
+        *("ContestsDirected", "NominationsCalled", "NominationTextStored"),
     )
 )
 

@@ -1,7 +1,9 @@
 """A member tells the holder of their proxy how to vote. Nothing enforces it, and it ends with the proxy.
 
 Instructions are a text. In a meeting, directions add an answer for each motion, and either replaces the other.
-Both are private parts. What is public, and signed where there are codes, is their salted hash. No rule knows the
+A form that also answers contests replaces both, but its answers to contests stay until the next form of that kind.
+
+All are private parts. What is public, and signed where there are codes, is their salted hash. No rule knows the
 organiser's key of a sealed draft, so there it is checked when they are read.
 """
 
@@ -15,9 +17,9 @@ from .. import tables as t
 from ..cryptography.ed25519 import is_signed
 from ..directions import MOST_ANSWERS, MotionAnswer, directions_digest
 from ..life_cycle import PROXIES_OPEN
+from ..meetings.contest_answers import ECHO_LENGTH, ContestAnswer, contests_digest
 from ..state import Place, Put, View
 from .book import Changes, Decided, Violation, change, decision, definition_of, election_of, happens, organised_by, rule
-from .corrections import Statement
 from .messages import Cause, Command, Ed25519, Event, Hash, Id, PrivatePart
 from .proxies import proxy_of, require_signer
 from .topic import Topic
@@ -30,6 +32,8 @@ TOPIC = Topic(
     },
 )
 
+FormText = Annotated[str, Meta(max_length=ECHO_LENGTH, pattern=r"\A[^\x00-\x09\x0b-\x1f\x7f-\x9f]*\Z")]
+
 
 class InstructHolder(Command, frozen=True):
     """`by` is an organiser who copies the instructions from a form, or empty. An empty `text` withdraws them."""
@@ -39,7 +43,7 @@ class InstructHolder(Command, frozen=True):
     by: bytes
     voter: bytes
     holder: bytes
-    text: Statement
+    text: FormText
     salt: Hash
     signer: bytes = b""
     signature: bytes = b""
@@ -61,14 +65,14 @@ class HolderInstructed(Event, frozen=True, kw_only=True):
 
 
 class DirectProxy(Command, frozen=True):
-    """Replaces all of a member's earlier answers and instructions. `by` is as in `InstructHolder`."""
+    """Replaces a member's earlier instructions and answers to motions. `by` is as in `InstructHolder`."""
 
     command: bytes
     election: bytes
     by: bytes
     voter: bytes
     holder: bytes
-    text: Statement
+    text: FormText
     answers: Annotated[list[MotionAnswer], Meta(max_length=MOST_ANSWERS)]
     salt: Hash
     signer: bytes = b""
@@ -95,12 +99,59 @@ class ProxyDirected(Event, frozen=True, kw_only=True):
         salt: bytes
 
 
-def _member_rows(request: InstructHolder | HolderInstructed | DirectProxy | ProxyDirected) -> list[Place]:
+class DirectContests(Command, frozen=True):
+    """Replaces all that a member has told the holder. `by` is as in `InstructHolder`."""
+
+    command: bytes
+    election: bytes
+    by: bytes
+    voter: bytes
+    holder: bytes
+    text: FormText
+    answers: Annotated[list[MotionAnswer], Meta(max_length=MOST_ANSWERS)]
+    contest_answers: Annotated[list[ContestAnswer], Meta(max_length=MOST_ANSWERS)]
+    salt: Hash
+    signer: bytes = b""
+    signature: bytes = b""
+
+    since = 9
+
+
+@TOPIC.event(Cause.ORGANISER, PROXIES_OPEN, correction=None, since=9)
+class ContestsDirected(Event, frozen=True, kw_only=True):
+    """The voter has told the holder how to vote in a meeting's contests too, or has `withdrawn` those answers."""
+
+    election: Id
+    by: bytes
+    voter: Id
+    holder: Id
+    digest: Hash
+    withdrawn: bool
+    signer: Hash | UnsetType = UNSET
+    signature: Ed25519 | UnsetType = UNSET
+
+    class Private(PrivatePart, frozen=True):
+        text: str
+        answers: list[MotionAnswer]
+        contest_answers: list[ContestAnswer]
+        salt: bytes
+
+
+FormCommand = InstructHolder | DirectProxy | DirectContests
+FormEvent = HolderInstructed | ProxyDirected | ContestsDirected
+_SIGNED_WORDS = {
+    HolderInstructed: proxy.instructing,
+    ProxyDirected: proxy.directing,
+    ContestsDirected: proxy.directing_contests,
+}
+
+
+def _member_rows(request: FormCommand | FormEvent) -> list[Place]:
     return [row.place(request.election, request.voter) for row in (t.Voter, t.Proxy)]
 
 
-def _public_fields(view: View, cmd: InstructHolder | DirectProxy) -> dict[str, Any]:
-    """Returns what both events take from their command. Refuses a `by` who is no organiser."""
+def _public_fields(view: View, cmd: FormCommand) -> dict[str, Any]:
+    """Returns what these events take from their command. Refuses a `by` who is no organiser."""
     if cmd.by:
         organised_by(view, cmd.election, cmd.by)
     parties = {name: getattr(cmd, name) for name in ("command", "election", "by", "voter", "holder")}
@@ -119,16 +170,21 @@ def direct_proxy(view: View, cmd: DirectProxy, now_us: int) -> Decided:
     return happens(event, ProxyDirected.Private(cmd.text, cmd.answers, cmd.salt))
 
 
+@decision(_member_rows)
+def direct_contests(view: View, cmd: DirectContests, now_us: int) -> Decided:
+    digest = contests_digest(directions_digest(cmd.salt, cmd.text, cmd.answers), cmd.contest_answers)
+    event = ContestsDirected(**_public_fields(view, cmd), digest=digest, withdrawn=not cmd.contest_answers)
+    return happens(event, ContestsDirected.Private(cmd.text, cmd.answers, cmd.contest_answers, cmd.salt))
+
+
 @rule()
-def only_a_meeting_has_directions(view: View, event: ProxyDirected, now_us: int) -> None:
+def only_a_meeting_has_directions(view: View, event: ProxyDirected | ContestsDirected, now_us: int) -> None:
     if election_of(view, event.election).meeting != event.election:
         raise Violation("ProxyWrongly", "only the proxies of a meeting can be directed", refusal="UnknownMeeting")
 
 
 @rule(_member_rows)
-def instructions_come_from_the_member_or_an_organiser(
-    view: View, event: HolderInstructed | ProxyDirected, now_us: int
-) -> None:
+def instructions_come_from_the_member_or_an_organiser(view: View, event: FormEvent, now_us: int) -> None:
     given, member = proxy_of(view, event.election, event.voter), view.get(t.Voter, event.election, event.voter)
     if member is None or given.holder != event.holder:
         raise Violation("ProxyWrongly", "the member has given no proxy to this holder", refusal="UnknownProxy")
@@ -140,13 +196,14 @@ def instructions_come_from_the_member_or_an_organiser(
         raise Violation("ProxySignature", detail, refusal="CodeNeeded")
     if document := election_of(view, event.election).definition:
         require_signer(definition_of(document), member, signer)
-    words = proxy.directing if isinstance(event, ProxyDirected) else proxy.instructing
-    message = words(event.election, event.voter, event.holder, given.turn, event.digest)
+    message = _SIGNED_WORDS[type(event)](event.election, event.voter, event.holder, given.turn, event.digest)
     if (signer or signature) and not is_signed(signer, signature, message):
         raise Violation("ProxySignature", "the signature is not for these instructions", refusal="BadSignature")
 
 
 @change
-def holder_instructed(event: HolderInstructed | ProxyDirected, entry: Entry) -> Changes:
-    columns = {"instructed_at": entry.index, "directed": isinstance(event, ProxyDirected) or None}
+def holder_instructed(event: FormEvent, entry: Entry) -> Changes:
+    columns = {"instructed_at": entry.index, "directed": not isinstance(event, HolderInstructed) or None}
+    if isinstance(event, ContestsDirected):
+        columns["contests_at"] = None if event.withdrawn else entry.index
     yield Put(t.Proxy.table, (event.election, event.voter), columns)

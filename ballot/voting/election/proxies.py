@@ -217,7 +217,7 @@ def require_signer(definition: Definition, member: t.Voter | None, signer: bytes
 def proxy_changed(event: ProxyGiven | ProxyTakenBack, entry: Entry) -> Changes:
     name, step = event.election, Plus(1 if isinstance(event, ProxyGiven) else -1)
     given = {"holder": event.holder, "signer": event.signer or b"", "given_by": event.by, "given_us": entry.time_us}
-    columns = given if step > 0 else dict.fromkeys([*given, "instructed_at", "directed"])
+    columns = given if step > 0 else dict.fromkeys([*given, "instructed_at", "directed", "contests_at"])
     yield put(t.Proxy, name, event.voter, turn=Plus(1)) | Put(t.Proxy.table, (name, event.voter), columns)
     yield put(t.Proxy, name, event.holder, held=step)
     yield put(t.ProxyCount, name, given=step)

@@ -32,7 +32,7 @@ COPIED = (
     "NominationTextStored",
 )
 """The kinds of private parts that a copy can stand in for."""
-TEXTS = (*COPIED, "HolderInstructed", "ProxyDirected")
+TEXTS = (*COPIED, "HolderInstructed", "ProxyDirected", "ContestsDirected")
 """The kinds that have free text. Instructions may be signed, so they can only be erased whole."""
 
 

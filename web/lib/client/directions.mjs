@@ -2,32 +2,53 @@
 // A member's answers for the holder of her proxy, as a request has them (section 7).
 
 import { base64url, unbase64url } from "../format/bytes.mjs";
-import { directing, directionsDigest } from "../format/proxy.mjs";
+import { contestsDigest, directing, directingContests, directionsDigest } from "../format/proxy.mjs";
 import { instructionsFor, tidyInstructions } from "./instructions.mjs";
 
-/** @typedef {{motion: string, wording: string, answer: "yes" | "no" | "abstain"}} Answer */
+/**
+ * @typedef {{motion: string, wording: string, answer: "yes" | "no" | "abstain"}} Answer
+ * @typedef {{contest: string, wording: string, marks: import("../format/proxy.mjs").Mark[]}} ContestAnswer
+ * @typedef {{member: {id: string}, holder: {id: string}, turn: number, contests_directed?: boolean}} GivenProxy
+ * @typedef {{answers: Answer[], text: string, contest_answers?: ContestAnswer[]}} Form
+ */
+
+/** @param {string} text */
+const bytesOf = (text) => /** @type {Uint8Array} */ (unbase64url(text));
+
+/**
+ * Returns the answers to contests as they are sent, or null if the form neither has nor withdraws any.
+ * @param {GivenProxy} proxy @param {Form} form
+ */
+function contestAnswersOf(proxy, { contest_answers: answers }) {
+  if (!answers || !(answers.length || proxy.contests_directed)) return null;
+  return answers.map(({ contest, wording, marks }) => ({ contest, wording, marks }));
+}
 
 /**
  * Builds the query and the body. With a `key`, they are signed.
- * @param {string} meeting
- * @param {{member: {id: string}, holder: {id: string}, turn: number}} proxy
- * @param {{answers: Answer[], text: string}} form
+ * @param {string} meeting @param {GivenProxy} proxy @param {Form} form
  * @param {{sign: (message: Uint8Array) => Promise<Uint8Array>} | null} key
  */
-export async function directionsFor(meeting, { member, holder, turn }, form, key) {
+export async function directionsFor(meeting, proxy, form, key) {
   const text = tidyInstructions(form.text);
   const answers = form.answers.map(({ motion, wording, answer }) => ({ motion, wording, answer }));
-  if (!key) return { query: "", body: { answers, text } };
+  const contestAnswers = contestAnswersOf(proxy, form);
+  const body = { answers, text, ...(contestAnswers && { contest_answers: contestAnswers }) };
+  if (!key) return { query: "", body };
   const salt = crypto.getRandomValues(new Uint8Array(32));
-  const decoded = answers.map(({ motion, wording, answer }) => ({
-    motion: /** @type {Uint8Array} */ (unbase64url(motion)),
-    wording: /** @type {Uint8Array} */ (unbase64url(wording)),
-    answer,
+  const motions = answers.map((own) => ({ ...own, motion: bytesOf(own.motion), wording: bytesOf(own.wording) }));
+  const contests = contestAnswers?.map((own) => ({
+    ...own,
+    contest: bytesOf(own.contest),
+    wording: bytesOf(own.wording),
   }));
-  const digest = directionsDigest(salt, text, decoded);
-  const message = directing(unbase64url(meeting), unbase64url(member.id), unbase64url(holder.id), turn, digest);
+  const digest = directionsDigest(salt, text, motions);
+  const [list, voter, holder] = [meeting, proxy.member.id, proxy.holder.id].map(bytesOf);
+  const message = contests
+    ? directingContests(list, voter, holder, proxy.turn, contestsDigest(digest, contests))
+    : directing(list, voter, holder, proxy.turn, digest);
   const signature = base64url(await key.sign(message));
-  return { query: `?signature=${signature}`, body: { answers, text, salt: base64url(salt) } };
+  return { query: `?signature=${signature}`, body: { ...body, salt: base64url(salt) } };
 }
 
 /**
@@ -37,7 +58,7 @@ export async function directionsFor(meeting, { member, holder, turn }, form, key
  * @param {Parameters<typeof directionsFor>[2]} form @param {Parameters<typeof directionsFor>[3]} key
  */
 export async function formRequest(election, proxy, form, key) {
-  const hasAnswers = form.answers.length > 0;
+  const hasAnswers = form.answers.length > 0 || contestAnswersOf(proxy, form) !== null;
   const { query, body } = await (hasAnswers
     ? directionsFor(election, proxy, form, key)
     : instructionsFor(election, proxy, form.text, key));

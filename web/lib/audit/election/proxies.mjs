@@ -3,7 +3,14 @@
 
 import { isSigned } from "../../cryptography/signing.mjs";
 import { equal, hex } from "../../format/bytes.mjs";
-import { directing, giving, holderCommitment, instructing, takingBack } from "../../format/proxy.mjs";
+import {
+  directing,
+  directingContests,
+  giving,
+  holderCommitment,
+  instructing,
+  takingBack,
+} from "../../format/proxy.mjs";
 import { ensure } from "../book.mjs";
 import { guestKey, NO_BYTES, voterOf } from "../tables.mjs";
 import { definitionIn } from "./opening.mjs";
@@ -70,7 +77,7 @@ function nobodyHoldsMoreThanTheCapAtTheOpening({ event, election }) {
   ensure(isKept, "ballots", "TooManyProxies", "somebody holds more proxies than the cap");
 }
 
-/** @param {Step<"ProxyTakenBack" | "HolderInstructed" | "ProxyDirected">} step */
+/** @param {Step<"ProxyTakenBack" | "HolderInstructed" | "ProxyDirected" | "ContestsDirected">} step */
 function theProxyIsInForce({ event, election }) {
   const isGiven = proxyOf(election, hex(event.voter)).holder === hex(event.holder);
   ensure(isGiven, "ballots", "ProxyWrongly", "there is no such proxy");
@@ -139,7 +146,7 @@ function proxyChanged({ kind, event, election }) {
   update(election, holder, { held: proxyOf(election, holder).held + (isGiven ? 1 : -1) });
 }
 
-/** @param {Step<"HolderInstructed" | "ProxyDirected">} step */
+/** @param {Step<"HolderInstructed" | "ProxyDirected" | "ContestsDirected">} step */
 async function instructionsComeFromTheMemberOrAnOrganiser({ kind, event, election }) {
   const { by, voter, holder, digest, signer, signature } = event;
   ensure(!by.length || election.isOrganisedBy(by), "ballots", "NotOnCommittee", "they are by no organiser");
@@ -148,13 +155,13 @@ async function instructionsComeFromTheMemberOrAnOrganiser({ kind, event, electio
   ensure(hasSigner, "signatures", "ProxySignature", "neither the member's key signed them, nor the organiser's");
   ensureSigner(election, hex(voter), hex(signer ?? NO_BYTES));
   if (!signer && !signature) return;
-  const words = kind === "ProxyDirected" ? directing : instructing;
+  const words = { HolderInstructed: instructing, ProxyDirected: directing, ContestsDirected: directingContests }[kind];
   const message = words(election.id, voter, holder, proxyOf(election, hex(voter)).turn, digest);
   const isRight = signer && signature && (await isSigned(signer, signature, message));
   ensure(isRight, "signatures", "ProxySignature", "it does not verify");
 }
 
-/** @param {Step<"ProxyDirected">} step */
+/** @param {Step<"ProxyDirected" | "ContestsDirected">} step */
 function onlyAMeetingHasDirections({ election }) {
   ensure(election.isList, "ballots", "ProxyWrongly", "only the proxies of a meeting can be directed");
 }
@@ -194,6 +201,9 @@ export const PROXIES = {
   },
   ProxyTakenBack: { rules: [theProxyIsInForce, ...OF_BOTH], changes: [proxyChanged] },
   HolderInstructed: { rules: [theProxyIsInForce, instructionsComeFromTheMemberOrAnOrganiser] },
+  ContestsDirected: {
+    rules: [onlyAMeetingHasDirections, theProxyIsInForce, instructionsComeFromTheMemberOrAnOrganiser],
+  },
   ProxyDirected: { rules: [onlyAMeetingHasDirections, theProxyIsInForce, instructionsComeFromTheMemberOrAnOrganiser] },
   HolderNamed: { rules: [anOrganiserNamesTheHolderOfAMeeting], changes: [namingChanged] },
   HolderAgreed: { rules: [onlyTheNamedMemberAgrees] },
