@@ -330,6 +330,7 @@ async def test_a_runoff_that_a_withdrawal_settles_is_discarded(town, console) ->
     async with console.at(f"{meeting}/room") as sue:
         page = sue.page
         await expect(page.locator("#items li").first).to_have_attribute("data-progress", "waiting")
+        await expect(page.get_by_role("button", name="A candidate withdraws")).to_be_visible()
         await move_on(page, "Chair")
         await page.reload()
         await press(page, "A candidate withdraws")

@@ -88,20 +88,17 @@ async def test_the_leader_refuses_an_opening_that_a_change_on_the_motion_overtoo
     if is_lifted:
         await exclude(main, bo)
     record = Services.record
-    openings = []
 
     async def overtaken(services, command, *args, **options):
         if isinstance(command, c.OpenMeetingVote):
-            openings.append(command)
-            if len(openings) == 1:
-                reason = "" if is_lifted else REASON
-                ids = unb64(main.id), command.organiser, unb64(main.meeting), unb64(bo)
-                await record(services, c.ChangeExclusion(secrets.token_bytes(16), *ids, reason))
+            reason = "" if is_lifted else REASON
+            ids = unb64(main.id), command.organiser, unb64(main.meeting), unb64(bo)
+            await record(services, c.ChangeExclusion(secrets.token_bytes(16), *ids, reason))
         return await record(services, command, *args, **options)
 
     with patch.object(Services, "record", overtaken):
-        await amendment.open()
-    assert len(openings) == 2
+        assert (await refused(amendment.open())).refusal == "RollChanged"
+    await amendment.open()
     assert await voters(amendment) == ({ada, bo, cy} if is_lifted else {ada, cy})
 
 

@@ -55,3 +55,15 @@ async def test_an_item_takes_nominations_after_its_lone_candidate_declines(commi
     assert ("without a vote: Di." if len(names) == 1 else "Di is elected") in minutes
     assert "stays open" not in minutes
     assert "taken off the agenda" not in minutes
+
+
+async def test_a_nominee_of_the_call_who_declines_is_replaced_and_the_other_stays(committee):
+    meeting = await committee.plan_meeting(["Yan", "Zoe"], one_office=True)
+    item = await committee.add_vote(meeting, contests=[contest("Auditors", nominations={}, rules={"seats": 2})])
+    await item.nominate([["Yan", "Zoe"]])
+    await committee.begin(meeting)
+    await item.post("/rulings", kind="declined", candidates=["Yan"], reason="He moves away.")
+    repeat = await item.make("/repeat", nominated=[{"name": "Di"}])
+    await committee.ask("POST", f"/meetings/{meeting}/end", {})
+    assert (await repeat.get("/results"))["unopposed"][0]["names"] == ["Zoe", "Di"]
+    assert "stays open" not in await minutes_text(committee.town.organiser, unb64(meeting))

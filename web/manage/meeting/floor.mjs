@@ -89,7 +89,7 @@ export class Floor extends Component {
     const fields = form.view(content, () => this.#add(motion, amends));
     return [
       button(t("chair.floor"), { id: "open-floor", onClick: () => this.open() }),
-      this.dialog.view(t("chair.floor"), fields),
+      this.dialog.view(t(amends ? "desk.move" : "chair.floor"), fields),
     ];
   }
 

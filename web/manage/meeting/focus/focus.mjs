@@ -20,7 +20,6 @@ import { hasCandidates, held, isAboutMotions, isAmendable, waiting } from "../vo
 import { cardView } from "./card.mjs";
 import { endingCard } from "./ending.mjs";
 import { HeldVote } from "./held-vote.mjs";
-import { LateNominations } from "./late-nominations.mjs";
 import { OpenVote } from "./open-vote.mjs";
 import { WaitingVote } from "./waiting-vote.mjs";
 import { obstaclesIn } from "./warnings.mjs";
@@ -33,6 +32,9 @@ import { obstaclesIn } from "./warnings.mjs";
  */
 
 export class Focus {
+  /** Only a meeting with unopposed items needs it. @type {import("./late-nominations.mjs").LateNominations | undefined} */
+  #nominations;
+
   /**
    * @param {import("./steps.mjs").Steps} steps @param {import("../members.mjs").Members} members
    * @param {{amend: (vote: Vote) => unknown, move: (motion: Vote) => unknown, elect: () => unknown}} editing
@@ -49,7 +51,6 @@ export class Focus {
     this.rulings = new Rulings(desk, () => business.loadResults(true).then(controls.refresh));
     this.waiting = new WaitingVote(this);
     this.open = new OpenVote(this);
-    this.nominations = new LateNominations(steps);
     this.held = new HeldVote(this);
   }
 
@@ -60,7 +61,18 @@ export class Focus {
     const vote = business.vote(business.focus);
     const withHands = runningVote ?? held(business.meeting).findLast(awaitsHands) ?? lastVote;
     const isToOpen = vote && !runningVote && this.#isWaiting(vote);
-    await Promise.all([this.hands.load(withHands), this.open.load(lastVote), isToOpen && this.waiting.load(vote)]);
+    await Promise.all([
+      this.hands.load(withHands),
+      this.open.load(lastVote),
+      isToOpen && this.waiting.load(vote),
+      this.#loadNominations(),
+    ]);
+  }
+
+  async #loadNominations() {
+    if (!this.steps.business.meeting.votes.some(isAllUnopposed)) return;
+    const { LateNominations } = await import("./late-nominations.mjs");
+    this.#nominations ??= new LateNominations(this.steps);
   }
 
   /** @param {Vote} vote */
@@ -133,7 +145,7 @@ export class Focus {
     const status = results ? rulings.status(results) : nothing;
     const isDue = business.entriesOf(vote.id).length > 0;
     const isFixed = Boolean(vote.declared_at || results?.rulings?.length);
-    const nominating = results && isFixed ? this.nominations.view(vote, results) : nothing;
+    const nominating = results && isFixed ? this.#nominations?.view(vote, results) : nothing;
     if (vote.declared_at) {
       const tag = { text: t("desk.tag.declared"), kind: /** @type {const} */ ("good") };
       return {

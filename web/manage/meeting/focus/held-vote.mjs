@@ -10,12 +10,12 @@ import { annulment } from "../../../ui/corrections.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { radioButtons } from "../../choices.mjs";
-import { roundBody, roundFields } from "../../result/next-round.mjs";
+import { roundBody, roundFields, withdrawalButton } from "../../result/next-round.mjs";
 import { address } from "../../route.mjs";
 import { takesTurns } from "../../trustee-keys.mjs";
 import { awaitsHands } from "../business.mjs";
 import { itemsOf } from "../items.mjs";
-import { hasCandidates, putFirst } from "../votes.mjs";
+import { hasCandidates, putFirst, waiting } from "../votes.mjs";
 import { proxyWarning, totalsReminder } from "./proxy-warnings.mjs";
 import { openOfficeNotices, quorumNotice, warningsOf } from "./warnings.mjs";
 
@@ -79,12 +79,14 @@ export class HeldVote {
     const isOwnTitle = results.questions.length === 1 && vote.title.startsWith(results.questions[0].text);
     const { choices, buttons, isRuling } = this.#due(vote, results);
     const ruling = isRuling ? rulings.dialogView(results, vote) : rulings.link(results, vote);
+    const hasPreparedRound = waiting(this.business.meeting).some((round) => round.first_round === vote.id);
+    const withdrawal = hasPreparedRound && !isOpen && !this.desk.isObserver ? withdrawalButton(results) : nothing;
     const figures = html`<a href=${address(vote.id, "results")}>${t("desk.figures")}</a>`;
     return {
       tag: isOpen ? { text: t("desk.tag.open"), kind: "warn" } : { text: t("status.tallied"), kind: "good" },
       body: html`<div class=${isOwnTitle ? "own-title" : ""}>${verdictsView(results)}</div>`,
       warnings: [rulings.status(results), this.#vacancies(vote, results), choices],
-      tools: [ruling, annul, figures],
+      tools: [ruling, withdrawal, annul, figures],
       buttons,
     };
   }
