@@ -1,23 +1,29 @@
 // @ts-check
 // Works out what the members' answers mean for the ballots that their holder has in one vote of a meeting.
 //
-// An answer fills a ballot in only if it was given to the wording of the signed definition. Any other is advice.
+// Answers are compared with the signed definition, whatever the servers say of the vote's wording.
 
-import { blankMeansAbstain, isFor } from "./counting/conditions.mjs";
+import { answerState, answersIn, answersOn, CHOICES, itemsOf, normalAnswer, ownText } from "./answer-state.mjs";
+import { isFor } from "./counting/conditions.mjs";
+import { traitsOf } from "./counting/traits.mjs";
 import { base64url } from "./format/bytes.mjs";
-import { wordingHash } from "./format/proxy.mjs";
+import { contestWordingHash, wordingHash } from "./format/proxy.mjs";
 import { isNamed } from "./scheme/name.mjs";
+
+export { ballotAnswer } from "./answer-state.mjs";
 
 /**
  * @import { Schemas } from "#api"
+ * @import { Answer, BallotAnswer, Choice, Item } from "./answer-state.mjs"
  * @import { Answers } from "./client/casting.mjs"
  * @typedef {Schemas["ProxyHand"] & Partial<Schemas["ElectorView"]>} Member
- * @typedef {"yes" | "no" | "abstain"} Answer
  *
  * @typedef {object} Direction What a member has said about one question.
  * @property {number} question Its number in the definition.
- * @property {Answer | null} answer Null if she has left it to the holder.
- * @property {boolean} isAdvice She answered another wording.
+ * @property {Answer[]} given Her answers that bear on it. Empty if she has left it to the holder.
+ * @property {Choice | null} answer Her choice, if the question is a motion that she has answered in any wording.
+ * @property {boolean} isAdvice
+ * @property {BallotAnswer | null} onBallot See `answerState`.
  *
  * @typedef {object} ProxyBallot
  * @property {Member} member
@@ -26,60 +32,90 @@ import { isNamed } from "./scheme/name.mjs";
  *
  * @typedef {Direction & {key: string, members: Member[]}} Group The members who said the same about one question.
  * @typedef {Record<string, Answers[number] | undefined>} Decisions The holder's answer for a group, by its key.
+ * @typedef {{key: string, question: number, groups: Group[]}} Decision The groups for which the holder marks one answer.
+ *
+ * @typedef {object} Handling How the holder deals with the advice on one question.
+ * @property {boolean} follows She follows it as far as the ballot allows.
+ * @property {boolean} separates She decides for each different answer, however many there are.
  *
  * @typedef {object} Pile Members whose hands the desk counts together.
  * @property {number} weight Of each member.
  * @property {string} group
  * @property {Member[]} members
- * @property {Record<Answer, number>} hands
+ * @property {Record<string, number>} hands By a motion's choice. In an election, by the JSON of an answer in `totalsOf`.
  */
 
-/** In the order of a motion's options. @type {Answer[]} */
-export const ANSWERS = ["yes", "no", "abstain"];
+/** More different pieces of advice than this share one decision, unless the holder separates them. */
+const MOST_DECISIONS = 3;
 
 /**
  * Returns the ballots of the members whom a holder votes for, each with its member's directions.
- * @param {{id: string, definition: any}} vote With its signed definition, as `readDefinition` gives it.
- * @param {{id: string, vote: string, question: number}[]} motions The meeting's.
+ * @param {{id: string, definition: any, withdrawn?: Record<number, string[]>}} vote With its signed definition, as
+ *   `readDefinition` gives it, and the names of those who have withdrawn from each question.
+ * @param {Schemas["MotionView"][]} motions The meeting's.
  * @param {Member[]} members
  * @param {(member: string) => Schemas["ProxyView"] | undefined} proxyOf
+ * @param {Schemas["ContestView"][]} [contests] The meeting's.
  * @returns {ProxyBallot[]}
  */
-export function proxyBallots({ id, definition }, motions, members, proxyOf) {
+export function proxyBallots({ id, definition, withdrawn = {} }, motions, members, proxyOf, contests) {
   /** @type {any[]} */
   const questions = definition.questions;
-  const subjects = questions.map((question, number) => ({
-    number,
-    motion: motions.find((motion) => motion.vote === id && motion.question === number)?.id,
-    wording: base64url(wordingHash(definition, question)),
-  }));
-  /** @param {Member} member */
-  const ballotOf = (member) => {
+  const agenda = itemsOf({ motions, contests });
+  const items = questions.map((ballot, number) => {
+    const item = agenda.find(({ vote, question }) => vote === id && question === number);
+    return item && asSigned({ ...item, ballot, withdrawn: withdrawn[number] }, definition);
+  });
+  return members.map((member) => {
     const proxy = proxyOf(member.id);
-    const asked = subjects.filter(({ number }) => isFor(questions[number], member.group));
-    const directions = asked.map(({ number, motion, wording }) => {
-      const given = proxy?.directions?.answers.find((answer) => answer.motion === motion);
-      return { question: number, answer: given?.answer ?? null, isAdvice: Boolean(given && given.wording !== wording) };
-    });
-    // Beside `directions`, the `instructions` only repeat them for older programs.
-    const text = proxy?.directions ? proxy.directions.text : proxy?.instructions;
-    return { member, directions, text: text ?? "" };
-  };
-  return members.map(ballotOf);
+    const numbers = [...questions.keys()].filter((number) => isFor(questions[number], member.group));
+    const directions = numbers.map((number) => directionOn(number, items[number], answersIn(proxy?.directions)));
+    return { member, directions, text: ownText(proxy) };
+  });
 }
 
-/** Tells whether the member has answered any question of this vote, in whatever wording. @param {ProxyBallot} ballot */
-export const isDirected = ({ directions }) => directions.some(({ answer }) => answer);
+/** Gives an item the wording that was signed. Only a signed further round is one. @param {Item} item @param {any} definition @returns {Item} */
+function asSigned(item, definition) {
+  const hash =
+    "candidates" in item
+      ? contestWordingHash(definition, item.ballot, item.candidates)
+      : wordingHash(definition, item.ballot);
+  return { ...item, wording: base64url(hash), round: definition.first_round ? item.round : 1 };
+}
+
+/** @param {number} question @param {Item | undefined} item @param {Answer[]} answers All of one member. @returns {Direction} */
+function directionOn(question, item, answers) {
+  const given = item ? answersOn(item, answers) : [];
+  const [first] = given;
+  if (!first) return { question, given, answer: null, isAdvice: false, onBallot: null };
+  const { state, onBallot } = answerState(given, item);
+  const answer = "motion" in first && first.motion === item?.id ? first.answer : null;
+  return { question, given, answer, isAdvice: state !== "applies", onBallot };
+}
+
+/** Tells whether the member has answered any question of this vote, in whatever form. @param {ProxyBallot} ballot */
+export const isDirected = ({ directions }) => directions.some(({ given }) => given.length);
 
 /** Tells whether the member's answer goes onto her ballot. Otherwise the holder decides. @param {Direction} direction */
-export const isFilledIn = ({ answer, isAdvice }) => Boolean(answer) && !isAdvice;
+export const isFilledIn = ({ given, isAdvice }) => given.length > 0 && !isAdvice;
+
+/** Returns what an answer says, without the order in which boxes were ticked. @param {Answer} answer */
+function contentOf(answer) {
+  if ("motion" in answer) return [answer.motion, answer.answer];
+  const marks = answer.marks.map(({ name, value }) => `${name} ${value}`);
+  return [
+    answer.method,
+    answer.grades,
+    answer.max_points,
+    traitsOf(answer.method).marking === "order" ? marks : marks.sort(),
+  ];
+}
 
 /** @param {Direction} direction */
-const keyOf = ({ question, answer, isAdvice }) => `${question} ${isAdvice ? "advice" : "answer"} ${answer}`;
-
-/** Returns an answer as a ballot has it. @param {any} question @param {Answer} answer */
-export const ballotAnswer = (question, answer) =>
-  answer === "abstain" && blankMeansAbstain(question) ? [] : [ANSWERS.indexOf(answer)];
+function keyOf({ question, given, answer, isAdvice, onBallot }) {
+  const content = answer ?? JSON.stringify(isAdvice ? [given.map(contentOf), onBallot] : onBallot);
+  return `${question} ${isAdvice ? "advice" : "answer"} ${content}`;
+}
 
 /**
  * Returns the groups of equal answers, question by question: those that are filled in, then advice, then no answer.
@@ -96,9 +132,28 @@ export function groupsOf(ballots) {
     }
   }
   /** @param {Group} group */
-  const rank = ({ answer, isAdvice }) =>
-    answer ? ANSWERS.indexOf(answer) + (isAdvice ? ANSWERS.length : 0) : 2 * ANSWERS.length;
+  const rank = ({ given, answer, isAdvice }) =>
+    given.length ? CHOICES.indexOf(answer ?? "abstain") + (isAdvice ? CHOICES.length : 0) : 2 * CHOICES.length;
   return [...groups.values()].sort((first, second) => first.question - second.question || rank(first) - rank(second));
+}
+
+/**
+ * Works out what the holder has to decide on one question, and which advice she can simply follow.
+ * @param {Group[]} groups All of that question. @param {Handling} handling
+ * @returns {{followable: Group[], canSeparate: boolean, decisions: Decision[]}}
+ */
+export function planOf(groups, { follows, separates }) {
+  const advice = groups.filter(({ isAdvice }) => isAdvice);
+  const rest = advice.filter(({ onBallot }) => !(follows && onBallot));
+  const canSeparate = rest.length > MOST_DECISIONS;
+  const adviceSets = canSeparate && !separates ? [rest] : rest.map((group) => [group]);
+  const freeSets = groups.filter(({ given }) => !given.length).map((group) => [group]);
+  const decisions = [...adviceSets, ...freeSets].map((set) => ({
+    key: set.map(({ key }) => key).join(),
+    question: set[0].question,
+    groups: set,
+  }));
+  return { followable: advice.filter(({ onBallot }) => onBallot), canSeparate, decisions };
 }
 
 /**
@@ -107,10 +162,10 @@ export function groupsOf(ballots) {
  * @returns {(Answers[number] | null)[]}
  */
 export function fillIn(definition, { directions }, decisions = {}) {
-  return /** @type {any[]} */ (definition.questions).map((question, number) => {
+  return /** @type {any[]} */ (definition.questions).map((_, number) => {
     const direction = directions.find((asked) => asked.question === number);
     if (!direction) return [];
-    if (direction.answer && !direction.isAdvice) return ballotAnswer(question, direction.answer);
+    if (isFilledIn(direction)) return direction.onBallot;
     return decisions[keyOf(direction)] ?? null;
   });
 }
@@ -120,28 +175,62 @@ export function fillIn(definition, { directions }, decisions = {}) {
  * @param {any} definition @param {ProxyBallot} ballot @param {Answers} answers
  */
 export function departures(definition, ballot, answers) {
-  const filled = fillIn(definition, ballot);
-  return ballot.directions.filter(
-    ({ question }) => filled[question] && `${filled[question]}` !== `${answers[question]}`,
-  );
+  return ballot.directions.filter(isFilledIn).filter(({ question, onBallot }) => {
+    const answer = normalAnswer(definition.questions[question], answers[question]);
+    return JSON.stringify(answer) !== JSON.stringify(onBallot);
+  });
+}
+
+/** Splits an answer into what is added up: each tick, or else the whole of it. @param {any} question @param {BallotAnswer | null} answer */
+function countedParts(question, answer) {
+  if (!answer) return [];
+  return traitsOf(question.method).ticks && answer.length ? answer.map((mark) => [mark]) : [answer];
+}
+
+/** Adds up what these groups put on their ballots: ticks by candidate, and other answers where they are equal. @param {any} question @param {Group[]} groups */
+export function totalsOf(question, groups) {
+  /** @type {Map<string, {answer: BallotAnswer, count: number, weight: number}>} */
+  const totals = new Map();
+  for (const { onBallot, members } of groups) {
+    for (const answer of countedParts(question, onBallot)) {
+      const key = JSON.stringify(answer);
+      const total = totals.get(key) ?? { answer, count: 0, weight: 0 };
+      total.count += members.length;
+      total.weight += members.reduce((sum, { weight }) => sum + weight, 0);
+      totals.set(key, total);
+    }
+  }
+  /** @param {BallotAnswer} answer */
+  const place = ([mark]) => (typeof mark === "number" ? mark : question.candidates.length);
+  return [...totals.values()].sort((first, second) => place(first.answer) - place(second.answer));
 }
 
 /**
  * Returns the hands to announce for one question, as the desk asks for them: by weight and group, and in a named vote
  * by member. Only answers that are filled in count.
- * @param {any} definition @param {ProxyBallot[]} ballots @param {number} question
+ * @param {any} definition @param {ProxyBallot[]} ballots @param {number} number
  */
-export function handTotals(definition, ballots, question) {
+export function handTotals(definition, ballots, number) {
+  const question = definition.questions[number];
   /** @type {Map<string, Pile>} */
   const piles = new Map();
   for (const { member, directions } of ballots) {
-    const direction = directions.find((asked) => asked.question === question);
-    if (!direction?.answer || direction.isAdvice) continue;
+    const direction = directions.find((asked) => asked.question === number);
+    if (!direction || !isFilledIn(direction)) continue;
     const { id, weight, group } = member;
     const key = isNamed(definition) ? id : `${weight} ${group}`;
-    const pile = piles.get(key) ?? { weight, group, members: [], hands: { yes: 0, no: 0, abstain: 0 } };
+    /** @type {Pile} */
+    const pile = piles.get(key) ?? {
+      weight,
+      group,
+      members: [],
+      hands: direction.answer ? { yes: 0, no: 0, abstain: 0 } : {},
+    };
     pile.members.push(member);
-    pile.hands[direction.answer] += 1;
+    for (const part of countedParts(question, direction.onBallot)) {
+      const hand = direction.answer ?? JSON.stringify(part);
+      pile.hands[hand] = (pile.hands[hand] ?? 0) + 1;
+    }
     piles.set(key, pile);
   }
   return [...piles.values()];

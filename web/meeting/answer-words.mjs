@@ -1,32 +1,48 @@
 // @ts-check
-// The members' answers to a motion, in the words that their holder reads.
+// A member's answers in words, for herself and for her holder.
 
-import { ANSWERS } from "../lib/directed-ballots.mjs";
-import { asWritten } from "../ui/components.mjs";
-import { locale, t } from "../ui/i18n.mjs";
-import { html, nothing } from "../ui/page.mjs";
-import { answersTo } from "../ui/rules.mjs";
+import { CHOICES } from "../lib/answer-state.mjs";
+import { traitsOf } from "../lib/counting/traits.mjs";
+import { marksOf } from "../lib/format/proxy.mjs";
+import { has, t } from "../ui/i18n.mjs";
+import { answersTo, worded } from "../ui/rules.mjs";
 
-/** @import { Answer, Direction, Group } from "../lib/directed-ballots.mjs" */
+/** @import { Answer, BallotAnswer, Choice, ContestAnswer } from "../lib/answer-state.mjs" */
 
-/** Names an answer as the ballot does. @param {any} question @param {Answer | null} answer */
-export const answerName = (question, answer) => (answer ? answersTo(question)[ANSWERS.indexOf(answer)] : "");
+const USUAL_OPTIONS = { yes: "Yes", no: "No", abstain: "Abstain" };
 
-/** @param {any} question @param {Direction} direction */
-export function directionSentence(question, { answer, isAdvice }) {
-  if (!answer) return t("holder.left");
-  return t(isAdvice ? "holder.advice" : "holder.answered", { answer: answerName(question, answer) });
+/** Names a choice as the motion's ballot does. @param {Choice} choice @param {string[]} [options] */
+export function choiceLabel(choice, options = []) {
+  const option = options[CHOICES.indexOf(choice)] ?? USUAL_OPTIONS[choice];
+  return options.every((name) => has(`answer.${name}`)) || !options.includes(option) ? t(`answer.${option}`) : option;
 }
 
-/** Shows how many members gave each answer, and their joint weight if that differs. @param {any} question @param {Group[]} groups */
-export function answerTotals(question, groups) {
-  const isWeighted = groups.some(({ members }) => members.some(({ weight }) => weight !== 1));
-  /** @param {Group} group */
-  const line = ({ answer, members }) => {
-    const weight = members.reduce((sum, member) => sum + member.weight, 0);
-    return html`<div><dt>${asWritten(answerName(question, answer))}</dt>
-      <dd><strong>${members.length.toLocaleString(locale())}</strong>
-        ${isWeighted ? html`<span class="soft small">${t("holder.weight", { weight })}</span>` : nothing}</dd></div>`;
-  };
-  return html`<dl class="answer-totals">${groups.map(line)}</dl>`;
+/** Writes marks on one line, as in "1. Ada, 2. Bo". @param {Pick<ContestAnswer, "method" | "grades" | "marks">} answer */
+function marksLine({ method, grades, marks }) {
+  const { marking } = traitsOf(method);
+  const order =
+    marking === "levels" ? [...marks].sort((first, second) => Number(first.value) - Number(second.value)) : marks;
+  const entries = order.map(({ name, value }, place) => {
+    if (marking === "order" || marking === "levels") return `${value ?? place + 1}.\u00a0${name}`;
+    if (marking === "grades" || marking === "points") return `${name}: ${grades[Number(value)] ?? value}`;
+    return Number(value) > 1 ? `${name} ×${value}` : name;
+  });
+  return entries.join(", ") || t("vote.blank");
+}
+
+/** Words an answer as the member gave it. @param {Answer} answer @param {any} [question] The one on which it bears. */
+export function answerLine(answer, question) {
+  if ("marks" in answer) return marksLine(answer);
+  return choiceLabel(answer.answer, traitsOf(question?.method).isMotion ? question.options : []);
+}
+
+/** Words what is marked on a ballot. @param {any} question @param {BallotAnswer} answer @returns {string} */
+export function ballotLine(question, answer) {
+  if (traitsOf(question.method).isMotion) return answersTo(question)[Number(answer[0] ?? CHOICES.indexOf("abstain"))];
+  const { options } = worded(question);
+  const marks = marksOf(question, question.candidates, answer).map((mark) => ({
+    ...mark,
+    name: options[question.options.indexOf(mark.name)] ?? mark.name,
+  }));
+  return marksLine({ ...question, marks });
 }

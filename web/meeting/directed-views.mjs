@@ -1,20 +1,18 @@
 // @ts-check
 // A holder's directed ballots on one screen, and a member's answers beside a ballot that is marked separately.
 
-import { ANSWERS, ballotAnswer, groupsOf, isFilledIn } from "../lib/directed-ballots.mjs";
+import { groupsOf, isFilledIn } from "../lib/directed-ballots.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
-import { asWritten, button, choice, dialog, notice } from "../ui/components.mjs";
+import { asWritten, button, dialog, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { prose } from "../ui/text.mjs";
-import { answerOf, isAnswered, marksOf, written } from "../vote/answers.mjs";
 import { namedNotice, organisersNotice, secrecySentence } from "../vote/marking.mjs";
-import { normalForm } from "../vote/protocol.mjs";
-import { questionView } from "../vote/question.mjs";
-import { answerName, answerTotals, directionSentence } from "./answer-words.mjs";
-import { memberName, secrecyWarnings, someNames } from "./batch.mjs";
+import { answerTotals, directionSentence } from "./answer-totals.mjs";
+import { memberName, secrecyWarnings } from "./batch.mjs";
 import { backgroundView, isTitledByQuestion } from "./debate.mjs";
+import { decisionsView } from "./decision-views.mjs";
 
 /**
  * @import { Direction, Group, ProxyBallot } from "../lib/directed-ballots.mjs"
@@ -44,7 +42,7 @@ export function directedView(holder) {
     ${definition.description ? html`<div class="intro">${prose(definition.description)}</div>` : nothing}
     ${attachmentList(seat.page, round.id, definition.attachments)}
     ${organisersNotice(slip)} ${namedNotice(definition)} ${secrecyWarnings(round, members)} ${textsView(round, ballots)}
-    ${numbers.map((number) => questionCard(holder, slip, number, groups))}
+    ${numbers.map((number) => questionCard(holder, number, groups))}
     ${membersView(holder)}
     ${slip.store.lasts ? nothing : notice({ kind: "warn", text: t("vote.volatile") })}
     ${unexposed ? html`<p class="soft secrecy">${secrecySentence(definition, unexposed)}</p>` : nothing}
@@ -74,73 +72,17 @@ export function textsView(round, ballots) {
   return html`<details><summary>${t("holder.texts", { count: texts.length })}</summary>${texts}</details>`;
 }
 
-/** @param {Holder} holder @param {Slip} slip Any that waits. @param {number} number @param {Group[]} allGroups */
-function questionCard(holder, slip, number, allGroups) {
+/** @param {Holder} holder @param {number} number @param {Group[]} allGroups */
+function questionCard(holder, number, allGroups) {
   const question = holder.round.definition.questions[number];
   const groups = allGroups.filter((group) => group.question === number);
-  if (!groups.some(({ answer }) => answer)) return unansweredQuestion(holder, slip, groups[0]);
   const filled = groups.filter(isFilledIn);
   return html`<section class="question card">
     <h2><bdi>${question.text}</bdi></h2>
     ${fullText(question.fullText)}
     ${filled.length ? html`<p class="hint">${t("holder.filled")}</p>${answerTotals(question, filled)}` : nothing}
-    ${groups.some(({ isAdvice }) => isAdvice) ? notice({ kind: "warn", text: t("holder.reworded") }) : nothing}
-    ${groups.filter((group) => !isFilledIn(group)).map((group) => decisionView(holder, group))}
+    ${decisionsView(holder, number, groups)}
   </section>`;
-}
-
-/** Asks a question that no member has answered, such as an election. @param {Holder} holder @param {Slip} slip @param {Group} group */
-function unansweredQuestion(holder, slip, group) {
-  const { round } = holder;
-  const number = group.question;
-  const question = round.definition.questions[number];
-  const marks = holder.marksFor(group);
-  const error = holder.errors[group.key];
-  /** @param {string} name */
-  const onWrite = (name) => {
-    const withName = written(question, marks, name, normalForm);
-    if (withName) holder.mark(group, withName);
-    else holder.errors[group.key] = "vote.add.full";
-    round.seat.page.update();
-    return withName !== null;
-  };
-  return html`<p><strong>${t("holder.left")}</strong><span class="whose-line">${someNames(round, group.members)}</span></p>
-    ${questionView({
-      question,
-      number,
-      marks,
-      error: error ? t(error) : "",
-      seed: slip.orderSeed,
-      withdrawn: slip.withdrawnFrom(number),
-      statements: slip.corrected?.statements?.[number],
-      inMeeting: true,
-      onChange: (changed) => holder.mark(group, changed),
-      onWrite,
-    })}`;
-}
-
-/** Asks for the holder's one answer to a motion for a whole group. @param {Holder} holder @param {Group} group */
-function decisionView(holder, group) {
-  const { round } = holder;
-  const question = round.definition.questions[group.question];
-  const marks = holder.marksFor(group);
-  const error = holder.errors[group.key];
-  const choices = ANSWERS.map((answer) => {
-    const onBallot = ballotAnswer(question, answer);
-    return choice({
-      name: `group ${group.key}`,
-      value: answer,
-      label: asWritten(answerName(question, answer)),
-      checked: isAnswered(marks) && `${answerOf(question, marks, normalForm)}` === `${onBallot}`,
-      onChange: () => holder.mark(group, marksOf(question, onBallot)),
-    });
-  });
-  return html`<fieldset class="decision" tabindex="-1">
-    <legend>${directionSentence(question, group)}</legend>
-    <p class="hint">${someNames(round, group.members)}</p>
-    ${error ? html`<p class="error" role="alert">${t(error)}</p>` : nothing}
-    <div class="answers">${choices}</div>
-  </fieldset>`;
 }
 
 /** Lists each member with her answers, as the way to her own ballot. @param {Holder} holder */
@@ -170,7 +112,7 @@ export function directionsView(holder, slip) {
     return html`<span class="whose-line">${subject}${directionSentence(question, direction)}</span>`;
   };
   const name = memberName(round, member);
-  return html`${notice({ title: name, text: directions.filter(({ answer }) => answer).map(line) })}
+  return html`${notice({ title: name, text: directions.filter(({ given }) => given.length).map(line) })}
     ${dialog({
       id: "departing",
       title: t("holder.depart", { name }),

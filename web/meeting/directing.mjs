@@ -1,26 +1,36 @@
 // @ts-check
 // A member who cannot come gives her proxy to the named holder, and tells any holder how to vote.
 
+import { answerState, answersIn, answersOn, itemFor, itemId, ownText } from "../lib/answer-state.mjs";
 import { formRequest } from "../lib/client/directions.mjs";
 import { voterKey } from "../lib/format/codes.mjs";
 import { api } from "../ui/api.mjs";
 import { asWritten, button, field, notice } from "../ui/components.mjs";
-import { answerable, answerLabel, DirectionsForm, exclusionNotice, rewordedNotice } from "../ui/directions-form.mjs";
 import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
+import { namesLine } from "../vote/answers.mjs";
 import { labelOf } from "../vote/proxy.mjs";
+import { answerLine, ballotLine } from "./answer-words.mjs";
+import {
+  adviceNotice,
+  answerable,
+  applyingAnswer,
+  DirectionsForm,
+  exclusionNotice,
+  loadItems,
+} from "./directions-form.mjs";
 
 /**
  * @import { Schemas } from "#api"
+ * @import { Item } from "../lib/answer-state.mjs"
  * @import { Member, Proxies } from "../vote/proxy.mjs"
  */
 
-/** Reads a plain text as a form without answers. @param {Schemas["ProxyView"]} [proxy] */
-const storedForm = (proxy) => proxy?.directions ?? { text: proxy?.instructions ?? "", answers: [] };
+const STATE_TAGS = { applies: "", advice: "directions.earlier", gone: "directions.gone" };
 
 export class Directing {
-  /** @type {Schemas["MotionView"][]} */
-  #motions = [];
+  /** @type {Item[]} */
+  #items = [];
   /** By member. @type {Map<string, DirectionsForm>} */
   #forms = new Map();
   /** The members whose forms are unfolded. @type {Set<string>} */
@@ -35,16 +45,16 @@ export class Directing {
   }
 
   /**
-   * Reads the motions, but only if they are shown: most phones in a hall need none. Throws Refused, NoAnswer.
+   * Reads the items, but only if they are shown: most phones in a hall need none. Throws Refused, NoAnswer.
    * @param {Schemas["ProxyView"][]} proxies Those of this login.
    */
   async load(proxies) {
     const hasGiven = proxies.some(({ member }) => this.proxies.owner.members?.some(({ id }) => id === member.id));
-    if (this.#unfolded.size || hasGiven || proxies.some(({ directed }) => directed)) await this.#loadMotions();
+    if (this.#unfolded.size || hasGiven || proxies.some(({ directed }) => directed)) await this.#loadItems();
   }
 
-  async #loadMotions() {
-    this.#motions = (await api.get(`/api/meetings/${this.meeting}/motions`)).motions;
+  async #loadItems() {
+    this.#items = await loadItems(this.meeting);
   }
 
   /** Asks the named holder whether she agrees, or lets her stop. @param {Member} member */
@@ -91,12 +101,12 @@ export class Directing {
     /** @param {Event} event */
     const onSubmit = (event) => {
       event.preventDefault();
-      return proxies.act(member.id, () => this.#giveAndSave(member, holder.id));
+      return this.#submit(member, () => this.#giveAndSave(member, holder.id));
     };
     const form = () => html`<form novalidate @submit=${onSubmit}>
       <h2>${title}</h2>
       <p>${t("directions.intro")} ${t("proxy.gave.meeting")}</p>
-      ${this.#form(member).view(this.#motions, { member, holder })} ${proxies.problemAt(member.id)}
+      ${this.#form(member).view(this.#items, { member, holder })} ${proxies.problemAt(member.id)}
       <div class="actions">
         ${button(t("proxy.submit"), { kind: "main", type: "submit", busy: proxies.busy })}
         ${button(t("vote.cancel"), { kind: "quiet", onClick: () => this.#fold(member) })}
@@ -119,7 +129,7 @@ export class Directing {
     const onSubmit = (event) => {
       event.preventDefault();
       // Her changes go onto the newest answers, which may be from another device.
-      return proxies.act(member.id, () => proxies.load().then(() => this.#save(member)));
+      return this.#submit(member, () => proxies.load().then(() => this.#save(member)));
     };
     /** @param {Event} event */
     const onToggle = ({ target }) => {
@@ -135,7 +145,7 @@ export class Directing {
       <details class="instructions" .open=${isUnfolded} @toggle=${onToggle}>
         <summary>${t(proxy.instructions ? "directions.change" : "proxy.instructions")}</summary>
         <form novalidate @submit=${onSubmit}>
-          ${form.view(this.#motions, parties)} ${isUnfolded ? proxies.problemAt(member.id) : nothing}
+          ${form.view(this.#items, parties)} ${isUnfolded ? proxies.problemAt(member.id) : nothing}
           ${button(t("proxy.instructions.save"), { kind: "main", type: "submit", busy: proxies.busy })}
         </form>
       </details>
@@ -144,54 +154,72 @@ export class Directing {
 
   /** Lists a member's answers for her holder. @param {Schemas["ProxyView"]} proxy */
   answersOf({ directions }) {
-    const motions = new Map(this.#motions.map((motion) => [motion.id, motion]));
-    const lines = (directions?.answers ?? []).flatMap(({ motion: id, wording, answer }) => {
-      const motion = motions.get(id);
-      if (!motion) return [];
-      const advice =
-        motion.wording === wording ? nothing : html` <span class="tag warn">${t("directions.earlier")}</span>`;
-      return html`<div><dt>${asWritten(motion.text)}</dt><dd>${answerLabel(answer, motion.options)}${advice}</dd></div>`;
+    const lines = answersIn(directions).map((answer) => {
+      const item = itemFor(answer, this.#items);
+      const key = STATE_TAGS[answerState([answer], item).state];
+      const tag = key ? html` <span class="tag warn">${t(key)}</span>` : nothing;
+      const subject = item?.id === itemId(answer) ? item.text : answer.subject;
+      return html`<div><dt>${asWritten(subject)}</dt><dd>${asWritten(answerLine(answer, item?.ballot))}${tag}</dd></div>`;
     });
     return lines.length ? html`<dl class="given-answers">${lines}</dl>` : nothing;
   }
 
-  /** @param {Schemas["ProxyView"]} proxy @param {import("../ui/directions-form.mjs").Parties} parties */
+  /** Tells a holder of many proxies which answers no ballot will show her. @param {Schemas["ProxyView"][]} proxies */
+  goneNotices(proxies) {
+    const gone = proxies.flatMap((proxy) => this.#goneAnswers(proxy));
+    return [...new Set(gone.map(itemId))].map((id) => {
+      const answers = gone.filter((answer) => itemId(answer) === id);
+      const [first] = answers;
+      const summary = "motion" in first ? namesLine(answers.map((answer) => answerLine(answer))) : "";
+      const text = html`<span class="whose-line">${asWritten(first.subject)}</span>${summary}`;
+      return notice({ kind: "warn", title: t("directions.gone.answers", { count: answers.length }), text });
+    });
+  }
+
+  /** @param {Schemas["ProxyView"]} proxy */
+  #goneAnswers({ directions }) {
+    return answersIn(directions).filter(
+      (answer) => answerState([answer], itemFor(answer, this.#items)).state === "gone",
+    );
+  }
+
+  /** @param {Schemas["ProxyView"]} proxy @param {import("./directions-form.mjs").Parties} parties */
   #summary(proxy, parties) {
-    const { answers, text } = storedForm(proxy);
-    /** @param {Schemas["MotionView"]} motion */
-    const line = (motion) => {
-      const given = answers.find((answer) => answer.motion === motion.id);
-      const isFollowed = given?.wording === motion.wording;
+    const text = ownText(proxy);
+    /** @param {Item} item */
+    const line = (item) => {
+      const answers = answersOn(item, answersIn(proxy.directions));
+      const onBallot = applyingAnswer(item, answers);
       const discretion = parts("directions.free", { name: asWritten(parties.holder.name) });
-      return html`<div><dt>${asWritten(motion.text)}</dt>
-        <dd>${isFollowed ? answerLabel(given.answer, motion.options) : discretion}
-          ${rewordedNotice(motion, given)} ${exclusionNotice(motion, parties)}
-          ${motion.state === "open" ? html`<span class="hint">${t("directions.open")}</span>` : nothing}</dd></div>`;
+      return html`<div><dt>${asWritten(item.text)}</dt>
+        <dd>${onBallot ? asWritten(ballotLine(item.ballot, onBallot)) : discretion}
+          ${adviceNotice(item, answers)} ${exclusionNotice(item, parties)}
+          ${item.state === "open" ? html`<span class="hint">${t("directions.open")}</span>` : nothing}</dd></div>`;
     };
-    const pending = answerable(this.#motions, parties);
-    const dropped = answers
-      .filter((answer) => !this.#motions.some(({ id }) => id === answer.motion))
-      .map(({ subject }) =>
-        notice({ kind: "warn", text: parts("directions.dropped", { wording: asWritten(subject) }) }),
-      );
+    const pending = answerable(this.#items, parties);
+    const dropped = this.#goneAnswers(proxy).map(({ subject }) =>
+      notice({ kind: "warn", text: parts("directions.dropped", { wording: asWritten(subject) }) }),
+    );
     return html`${dropped} ${pending.length ? html`<dl class="given-answers">${pending.map(line)}</dl>` : nothing}
       ${text ? html`<p class="text" dir="auto">${text}</p>` : nothing}`;
   }
 
   /** @param {Member} member */
   #form({ id }) {
-    const form = this.#forms.get(id) ?? new DirectionsForm(this.proxies.page, `instructions-${id}`, null);
+    const form = this.#forms.get(id) ?? new DirectionsForm(this.proxies.page, `instructions-${id}`);
     this.#forms.set(id, form);
-    const { answers, text } = storedForm(this.proxies.givenBy(id));
-    const standing = answers.filter((answer) => this.#motions.some((motion) => motion.id === answer.motion));
-    form.stored = { answers: standing, text };
+    const proxy = this.proxies.givenBy(id);
+    const answers = answersIn(proxy?.directions).filter((answer) =>
+      this.#items.some((item) => answersOn(item, [answer]).length),
+    );
+    form.stored = { answers, text: ownText(proxy) };
     return form;
   }
 
   /** @param {Member} member */
   #unfold({ id }) {
     return this.proxies.tryOn(id, async () => {
-      await this.#loadMotions();
+      await this.#loadItems();
       this.#unfolded.add(id);
     });
   }
@@ -202,13 +230,18 @@ export class Directing {
     this.proxies.page.update();
   }
 
+  /** Sends a form, or leads to the points that cannot be read. @param {Member} member @param {() => Promise<unknown>} send */
+  async #submit(member, send) {
+    if (this.#form(member).isReadable) await this.proxies.act(member.id, send);
+    else document.querySelector(".directions .error")?.scrollIntoView({ block: "center" });
+  }
+
   /** If only the answers fail, the page shows the proxy as given, with the form still unsaved. @param {Member} member @param {string} holder */
   async #giveAndSave(member, holder) {
     await this.proxies.give(member.id, holder);
     await this.proxies.load();
-    const { answers, text } = this.#form(member).directions();
-    if (answers.length || text.trim()) await this.#save(member);
-    else this.#finish(member);
+    if (this.#form(member).isEmpty) this.#finish(member);
+    else await this.#save(member);
   }
 
   /** Stores the member's form, and folds it away. @param {Member} member */
@@ -223,7 +256,7 @@ export class Directing {
       await api.put(`${proxies.path}/given/${member.id}/${route}`, body);
     } catch (error) {
       await proxies.load().catch(() => {}); // The first error is the one to tell.
-      form.forgetOutdated(this.#motions);
+      form.forgetOutdated(this.#items);
       throw error;
     }
     await proxies.load();

@@ -1,14 +1,18 @@
 // @ts-check
 // What a holder announces for her members at a show of hands.
 
-import { ANSWERS, groupsOf, handTotals, isDirected, isFilledIn } from "../lib/directed-ballots.mjs";
+import { CHOICES } from "../lib/answer-state.mjs";
+import { traitsOf } from "../lib/counting/traits.mjs";
+import { groupsOf, handTotals, isDirected, isFilledIn } from "../lib/directed-ballots.mjs";
 import { isNamed } from "../lib/scheme/name.mjs";
-import { asWritten, table } from "../ui/components.mjs";
+import { asWritten, notice, table } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { answerName, answerTotals, directionSentence } from "./answer-words.mjs";
+import { answerTotals } from "./answer-totals.mjs";
+import { ballotLine, choiceLabel } from "./answer-words.mjs";
 import { memberName, someNames } from "./batch.mjs";
+import { adviceList } from "./decision-views.mjs";
 import { textsView } from "./directed-views.mjs";
 
 /**
@@ -37,26 +41,31 @@ function questionTotals(round, ballots, number) {
   const filled = groups.filter(isFilledIn);
   const piles = handTotals(definition, ballots, number);
   const isOnePile = !isNamed(definition) && piles.every(({ weight, group }) => weight === 1 && !group);
+  const advice = groups.filter(({ isAdvice }) => isAdvice);
   /** @param {Group} group */
-  const leftToHolder = (group) => {
-    const advice = group.isAdvice
-      ? html`<span class="whose-line">${directionSentence(question, group)}</span>`
-      : nothing;
-    return html`<p><strong>${t("holder.left")} (${group.members.length})</strong>${advice}
-      <span class="whose-line soft">${someNames(round, group.members, Infinity)}</span></p>`;
-  };
+  const leftToHolder = ({ members }) => html`<p><strong>${t("holder.left")} (${members.length})</strong>
+    <span class="whose-line soft">${someNames(round, members, Infinity)}</span></p>`;
   return html`
     ${definition.questions.length > 1 ? html`<h3><bdi>${question.text}</bdi></h3>` : nothing}
-    ${groups.some(({ isAdvice }) => isAdvice) ? fullText(question.fullText) : nothing}
+    ${advice.length ? fullText(question.fullText) : nothing}
     ${filled.length ? answerTotals(question, filled) : nothing}
-    ${groups.filter((group) => !isFilledIn(group)).map(leftToHolder)}
-    ${isOnePile || !filled.length ? nothing : isNamed(definition) ? byName(round, question, filled) : byPile(round, question, piles)}`;
+    ${groups.filter(({ given }) => !given.length).map(leftToHolder)}
+    ${isOnePile || !filled.length ? nothing : isNamed(definition) ? byName(round, question, filled) : byPile(round, question, piles)}
+    ${advice.length ? adviceView(round, question, advice) : nothing}`;
+}
+
+/** Lists the advice, and what following it would add to the totals. @param {Round} round @param {any} question @param {Group[]} groups */
+function adviceView(round, question, groups) {
+  const followable = groups.filter(({ onBallot }) => onBallot);
+  const count = followable.flatMap(({ members }) => members).length;
+  return html`${notice({ kind: "warn", text: t("holder.reworded") })} ${adviceList(round, groups)}
+    ${count ? html`<details><summary>${t("holder.follow", { count })}</summary>${answerTotals(question, followable)}</details>` : nothing}`;
 }
 
 /** In a named vote, the desk asks for each member's answer. @param {Round} round @param {any} question @param {Group[]} groups */
 const byName = (round, question, groups) =>
   groups.map(
-    ({ answer, members }) => html`<p><strong>${asWritten(answerName(question, answer))}</strong>
+    ({ onBallot, members }) => html`<p><strong>${asWritten(ballotLine(question, onBallot ?? []))}</strong>
       <span class="whose-line">${someNames(round, members, Infinity)}</span></p>`,
   );
 
@@ -67,9 +76,19 @@ function byPile(round, question, piles) {
     [members.length === 1 && memberName(round, members[0]), group, t("holder.weight", { weight })]
       .filter(Boolean)
       .join(" · ");
+  /** @param {[string, number]} hands */
+  const line = ([answer, count]) =>
+    html`<li>${asWritten(ballotLine(question, JSON.parse(answer)))} <strong>${count}</strong></li>`;
+  /** @param {Pile} pile */
+  const list = (pile) =>
+    html`<h3>${asWritten(pileName(pile))}</h3><ul class="answered">${Object.entries(pile.hands).map(line)}</ul>`;
+  if (!traitsOf(question.method).isMotion) return piles.map(list);
   return table({
     caption: t("holder.hands.piles"),
-    columns: [{ label: "" }, ...ANSWERS.map((answer) => ({ label: answerName(question, answer), number: true }))],
-    rows: piles.map((pile) => [asWritten(pileName(pile)), ...ANSWERS.map((answer) => pile.hands[answer])]),
+    columns: [
+      { label: "" },
+      ...CHOICES.map((answer) => ({ label: choiceLabel(answer, question.options), number: true })),
+    ],
+    rows: piles.map((pile) => [asWritten(pileName(pile)), ...CHOICES.map((answer) => pile.hands[answer])]),
   });
 }

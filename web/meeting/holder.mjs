@@ -2,31 +2,46 @@
 // The ballots that a login holds by proxy in one vote: what their members have answered, and what the holder decides.
 // Only a holder's phone loads this module, its views and its messages.
 
-import { departures, fillIn, groupsOf, isDirected, isFilledIn, proxyBallots } from "../lib/directed-ballots.mjs";
+import { answersIn } from "../lib/answer-state.mjs";
+import { departures, fillIn, groupsOf, isDirected, planOf, proxyBallots } from "../lib/directed-ballots.mjs";
 import { api } from "../ui/api.mjs";
 import { answerOf, isAnswered, isReadable, marksOf, unmarked, withoutCandidates } from "../vote/answers.mjs";
 import { loadChoices, removeChoices, saveChoices } from "../vote/choices.mjs";
+import { newestCorrection } from "../vote/paper.mjs";
 import { normalForm } from "../vote/protocol.mjs";
 import { directedView, directionsView } from "./directed-views.mjs";
 import { handsView } from "./hand-totals.mjs";
 
 /**
- * @import { Decisions, Group, ProxyBallot } from "../lib/directed-ballots.mjs"
+ * @import { Decision, Decisions, Group, Handling, Member, ProxyBallot } from "../lib/directed-ballots.mjs"
+ * @import { Schemas } from "#api"
  * @import { Marks } from "../vote/answers.mjs"
  * @import { Round } from "./round.mjs"
  * @import { Slip } from "./slip.mjs"
  */
+
+/** @param {any} definition @param {Schemas["ElectionView"]} shown */
+const withdrawnNames = ({ questions }, { withdrawn }) =>
+  withdrawn.map((options, number) => options.map((option) => questions[number].candidates[option]));
 
 export class Holder {
   /** By member. @type {Map<string, ProxyBallot>} */
   #ballots = new Map();
   /** Those of the members for whom the holder raises her hand. @type {ProxyBallot[]} */
   hands = [];
-  /** The meeting's, once a member has answered any. @type {Parameters<typeof proxyBallots>[1] | null} */
-  #motions = null;
-  /** What the holder has marked for a group, by its key. @type {Map<string, Marks>} */
+  /** @type {{byPhone: Member[], byHand: Member[]}} */
+  #members = { byPhone: [], byHand: [] };
+  /** The meeting's, once a member has answered any. @type {{motions: Schemas["MotionView"][], contests?: Schemas["ContestView"][]} | null} */
+  #agenda = null;
+  /** The names of those who have withdrawn, by question. @type {Record<number, string[]>} */
+  withdrawn = {};
+  /** The correction that `withdrawn` is from. */
+  #correctedAt = 0;
+  /** By question. @type {Map<number, Handling>} */
+  #handlings = new Map();
+  /** What the holder has marked for a decision, by its key. @type {Map<string, Marks>} */
   #marks = new Map();
-  /** By a group's key: why its ballots cannot be cast yet. @type {Record<string, string>} */
+  /** By a decision's key: why its ballots cannot be cast yet. @type {Record<string, string>} */
   errors = {};
 
   /** @param {Round} round */
@@ -42,21 +57,40 @@ export class Holder {
 
   /**
    * Takes the members' newest answers. Throws NoAnswer, Refused.
-   * @param {import("#api").Schemas["ElectionView"]} shown What a node shows this login of the vote.
+   * @param {Schemas["ElectionView"]} shown What a node shows this login of the vote.
    */
-  async read({ voters, on_paper: ticks }) {
+  async read(shown) {
+    const { voters, on_paper: ticks } = shown;
     const { round } = this;
     const { seat } = round;
     const mayRaiseHands = ticks > 0 && round.isUndecided;
     const byHand = mayRaiseHands ? (await api.get(`/api/elections/${round.id}/proxy/hands`)).members : [];
     const byPhone = (voters ?? []).filter((voter) => voter.as_proxy);
-    /** @param {string} member */
-    const proxyOf = (member) => seat.proxies?.givenBy(member);
-    if ([...byPhone, ...byHand].some(({ id }) => proxyOf(id)?.directions?.answers.length))
-      this.#motions ??= (await api.get(`/api/meetings/${seat.id}/motions`)).motions;
-    const ballots = proxyBallots(round, this.#motions ?? [], byPhone, proxyOf);
-    this.#ballots = new Map(ballots.map((ballot) => [ballot.member.id, ballot]));
-    this.hands = proxyBallots(round, this.#motions ?? [], byHand, proxyOf);
+    if ([...byPhone, ...byHand].some(({ id }) => answersIn(seat.proxies?.givenBy(id)?.directions).length))
+      this.#agenda ??= await api.get(`/api/meetings/${seat.id}/motions`);
+    this.#members = { byPhone, byHand };
+    // A slip proves the withdrawals for itself, but hands have none.
+    if (byHand.length) this.takeWithdrawals(withdrawnNames(round.definition, shown), newestCorrection(shown));
+    this.#derive();
+  }
+
+  /** Takes the withdrawals up to a correction, unless it knows a later one. @param {Holder["withdrawn"]} withdrawn @param {number} correctedAt */
+  takeWithdrawals(withdrawn, correctedAt) {
+    if (correctedAt <= this.#correctedAt) return;
+    this.withdrawn = withdrawn;
+    this.#correctedAt = correctedAt;
+    this.#derive();
+  }
+
+  #derive() {
+    const { id, definition, seat } = this.round;
+    const { motions = [], contests = [] } = this.#agenda ?? {};
+    const vote = { id, definition, withdrawn: this.withdrawn };
+    /** @param {Member[]} members */
+    const ballotsFor = (members) =>
+      proxyBallots(vote, motions, members, (member) => seat.proxies?.givenBy(member), contests);
+    this.#ballots = new Map(ballotsFor(this.#members.byPhone).map((ballot) => [ballot.member.id, ballot]));
+    this.hands = ballotsFor(this.#members.byHand);
   }
 
   /** Returns those of these slips that are held by proxy, with their directions. @param {Slip[]} slips */
@@ -93,19 +127,38 @@ export class Holder {
     }
   }
 
-  /** The name under which the tab keeps a group's marks through a reload. @param {string} key */
+  /** @param {number} question @returns {Handling} */
+  handlingOf(question) {
+    return this.#handlings.get(question) ?? { follows: false, separates: false };
+  }
+
+  /** @param {number} question @param {Handling} handling */
+  handle(question, handling) {
+    this.#handlings.set(question, handling);
+    this.round.seat.page.update();
+  }
+
+  /** Works out what is left to decide on one question. @param {number} number @param {Group[]} groups */
+  planFor(number, groups) {
+    return planOf(
+      groups.filter(({ question }) => question === number),
+      this.handlingOf(number),
+    );
+  }
+
+  /** The name under which the tab keeps a decision's marks through a reload. @param {string} key */
   #choiceName(key) {
     return `${this.round.id} ${key}`;
   }
 
-  /** Returns what the holder has marked for a group, without candidates who have withdrawn. @param {Group} group @returns {Marks} */
+  /** Returns what the holder has marked, without candidates who have withdrawn. @param {Decision} decision @returns {Marks} */
   marksFor({ key, question }) {
     const marks = this.#marks.get(key) ?? loadChoices(this.#choiceName(key), api.user?.id ?? "")?.[0] ?? unmarked();
-    const withdrawn = this.round.slip?.withdrawnFrom(question) ?? [];
+    const withdrawn = this.withdrawn[question] ?? [];
     return withoutCandidates(this.round.definition.questions[question], marks, withdrawn, normalForm) ?? marks;
   }
 
-  /** @param {Group} group @param {Marks} marks */
+  /** @param {Decision} decision @param {Marks} marks */
   mark({ key }, marks) {
     this.#marks.set(key, marks);
     delete this.errors[key];
@@ -116,19 +169,25 @@ export class Holder {
   /** Casts the waiting ballots, or leads to the first group that the holder has yet to decide for. */
   async cast() {
     const { round, waiting } = this;
-    const groups = groupsOf(this.ballotsOf(waiting)).filter((group) => !isFilledIn(group));
+    const { questions } = round.definition;
+    const groups = groupsOf(this.ballotsOf(waiting));
+    const due = [...questions.keys()].flatMap((number) => this.planFor(number, groups).decisions);
     /** @type {Decisions} */
     const decisions = {};
+    for (const { key, question, onBallot } of groups)
+      if (onBallot && this.handlingOf(question).follows) decisions[key] = onBallot;
     this.errors = {};
-    for (const group of groups) {
-      const marks = this.marksFor(group);
-      if (!isAnswered(marks)) this.errors[group.key] = "vote.unanswered";
-      else if (!isReadable(marks)) this.errors[group.key] = "vote.points.wrong";
-      else decisions[group.key] = answerOf(round.definition.questions[group.question], marks, normalForm);
+    for (const decision of due) {
+      const marks = this.marksFor(decision);
+      if (!isAnswered(marks)) this.errors[decision.key] = "vote.unanswered";
+      else if (!isReadable(marks)) this.errors[decision.key] = "vote.points.wrong";
+      else
+        for (const { key } of decision.groups)
+          decisions[key] = answerOf(questions[decision.question], marks, normalForm);
     }
     if (Object.keys(this.errors).length) return this.#showError();
     await round.castTogether(waiting, (slip) => this.#filledIn(slip, decisions));
-    if (!this.waiting.length) for (const { key } of groups) removeChoices(this.#choiceName(key));
+    if (!this.waiting.length) for (const { key } of due) removeChoices(this.#choiceName(key));
   }
 
   #showError() {

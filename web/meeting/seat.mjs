@@ -270,7 +270,8 @@ export class Seat extends Work {
   /** @param {Schemas["AgendaEvent"]} agenda @param {Schemas["AgendaEvent"]} before */
   #hearOfAgenda(agenda, before) {
     // Not the whole hall at once.
-    if (this.isAgendaShown || agenda.settings !== before.settings) setTimeout(() => this.catchUp(), pauseMs(0));
+    if (this.isAgendaShown || this.proxies?.holdsAnswers || agenda.settings !== before.settings)
+      setTimeout(() => this.catchUp(), pauseMs(0));
   }
 
   /** Only on a tap: a program that scans mail opens links too. @param {string} member @param {boolean} present */

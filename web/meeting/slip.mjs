@@ -131,6 +131,7 @@ export class Slip extends Paper {
   #take(election, shown) {
     if (newestCorrection(shown) < this.#correctedAt) return;
     [this.election, this.#correctedAt] = [election, newestCorrection(shown)];
+    this.round.holder?.takeWithdrawals(election.corrected?.withdrawn ?? {}, this.#correctedAt);
     if (election.corrected && (this.isBlank || this.#isUnsealed)) this.correct(election.corrected);
   }
 

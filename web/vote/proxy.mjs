@@ -96,6 +96,13 @@ export class Proxies extends Work {
     return this.#shown.named_holder;
   }
 
+  /** Whether this login holds a proxy with answers, whose state follows the agenda. */
+  get holdsAnswers() {
+    return this.#shown.proxies.some(
+      ({ holder, directed }) => directed && this.owner.members?.some(({ id }) => id === holder.id),
+    );
+  }
+
   end() {
     this.#hasEnded = true;
     this.#unwatch?.();
@@ -207,9 +214,11 @@ export class Proxies extends Work {
     };
     /** @param {Schemas["ProxyView"]} proxy */
     const isHeld = ({ holder, used }) => members.some(({ id }) => id === holder.id) && (inMeeting || !used);
-    const cards = this.#shown.proxies.filter(isHeld).map(card);
+    const proxies = this.#shown.proxies.filter(isHeld);
+    const cards = proxies.map(card);
     if (cards.length <= FEW) return cards;
     return [
+      ...(this.#directing?.goneNotices(proxies) ?? []),
       html`<details class="proxies-held"><summary>${t("proxy.held", { count: cards.length })}</summary>${cards}</details>`,
     ];
   }
@@ -217,7 +226,7 @@ export class Proxies extends Work {
   /** What this member has written to the holder, apart from her answers. @param {string} member */
   instructionsOf(member) {
     const proxy = this.givenBy(member);
-    const text = proxy?.directions ? proxy.directions.text : proxy?.instructions;
+    const text = proxy?.directions?.own_text ?? proxy?.directions?.text ?? proxy?.instructions;
     return text
       ? notice({ title: t("proxy.instructions"), text: html`<span class="text" dir="auto">${text}</span>` })
       : nothing;

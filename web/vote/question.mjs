@@ -14,13 +14,14 @@ import { orderOf } from "./order.mjs";
 /**
  * @typedef {object} Asked
  * @property {any} question
- * @property {number} number Of the question, from 0.
+ * @property {number | string} number Of the question, from 0, or another name that is unique on the page.
  * @property {answers.Marks} marks
  * @property {string} error
  * @property {string} [seed] For the order of shuffled options.
  * @property {string[]} [withdrawn] The names of candidates who are no longer offered.
  * @property {Record<number, string>} [statements] Those that were added after the opening, by option.
  * @property {boolean} inMeeting
+ * @property {boolean} [isBare] Leaves out the card and the wording, which the caller shows.
  * @property {number[]} [shown] The options in that order.
  * @property {(marks: answers.Marks) => void} onChange
  * @property {(name: string) => boolean} onWrite Takes a name written in; false where it cannot.
@@ -46,15 +47,17 @@ export function questionView(given) {
   const asked = { ...given, question, shown: orderOf(given.question, given.seed, withdrawn) };
   const { number, error } = asked;
   const id = `question-${number}`;
-  return html`
-    <section class="question card" id=${id} tabindex="-1" role="group" aria-labelledby="${id}-text" aria-describedby="${id}-rule">
-      <h2 id="${id}-text"><bdi>${question.text}</bdi></h2>
-      ${fullText(question.fullText)}
+  const form = html`
       <p class="hint" id="${id}-rule">${rule({ ...asked, question: given.question })}</p>
       ${traitsOf(question.method).hasLists ? foldedRules(given) : nothing}
       ${withdrawn.length ? notice({ kind: "warn", text: parts("vote.withdrawn", { names: asWritten(withdrawn.join(", ")) }) }) : nothing}
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
-      ${needsListForms(question) ? listForms.listForm(asked) : FORMS[answers.formOf(question)](asked)}
+      ${needsListForms(question) ? listForms.listForm(asked) : FORMS[answers.formOf(question)](asked)}`;
+  if (given.isBare) return form;
+  return html`
+    <section class="question card" id=${id} tabindex="-1" role="group" aria-labelledby="${id}-text" aria-describedby="${id}-rule">
+      <h2 id="${id}-text"><bdi>${question.text}</bdi></h2>
+      ${fullText(question.fullText)} ${form}
     </section>
   `;
 }

@@ -1,8 +1,7 @@
 // @ts-check
 // The answers on a paper proxy form, which the organiser enters for a member.
 
-import { api } from "../../ui/api.mjs";
-import { DirectionsForm } from "../../ui/directions-form.mjs";
+import { DirectionsForm, loadItems } from "../../meeting/directions-form.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
 import { Stopped } from "../codes/prompt.mjs";
@@ -11,26 +10,25 @@ import { instructHolder } from "./proxy-instructions.mjs";
 /** @import { Schemas } from "#api" */
 
 export class ProxyAnswers {
-  /** @type {Schemas["MotionView"][]} */
-  #motions = [];
+  /** @type {import("../../lib/answer-state.mjs").Item[]} */
+  #items = [];
 
   /** @param {import("../desk.mjs").Desk} desk @param {string} name The names of its fields begin with this. */
   constructor(desk, name) {
     this.desk = desk;
-    this.form = new DirectionsForm(desk.page, name, null);
+    this.form = new DirectionsForm(desk.page, name);
   }
 
   /** Throws Refused, NoAnswer. */
   async load() {
     const page = /** @type {{learn: (area: string) => Promise<unknown>}} */ (/** @type {unknown} */ (this.desk.page));
-    const [{ motions }] = await Promise.all([api.get(`${this.desk.meetingPath}/motions`), page.learn("proxy")]);
-    this.#motions = motions;
-    this.form.forgetOutdated(motions);
+    const [items] = await Promise.all([loadItems(this.desk.election.id), page.learn("proxy")]);
+    this.#items = items;
+    this.form.forgetOutdated(items);
   }
 
   get isEmpty() {
-    const { answers, text } = this.form.directions();
-    return !answers.length && !text.trim();
+    return this.form.isEmpty;
   }
 
   clear() {
@@ -39,12 +37,13 @@ export class ProxyAnswers {
 
   /** @param {{id: string, group: string}} member @param {{id: string, name: string}} holder */
   view(member, holder) {
-    return html`${this.form.view(this.#motions, { member, holder, onPaper: true })}
+    return html`${this.form.view(this.#items, { member, holder, onPaper: true })}
       <p class="small soft">${t("proxies.answers.hint")}</p>`;
   }
 
   /** Replaces whatever the member has told this holder. Throws Stopped, Refused, NoAnswer. @param {Schemas["ProxyView"]} proxy */
   async save(proxy) {
+    if (!this.form.isReadable) throw new Stopped(t("vote.points.wrong"));
     try {
       await instructHolder(this.desk, proxy, this.form.directions());
     } catch (error) {
