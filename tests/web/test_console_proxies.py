@@ -13,7 +13,10 @@ from ballot.voting import codes
 from tests.stories.people import confirm, press, says
 from tests.support.coded import Coded
 from tests.support.coded import signed_in as signed_in_by_code
+from tests.support.contest_ballots import ballot
+from tests.support.directions import asking
 from tests.support.drafting import Committee, Vote
+from tests.support.holders import Assembly, Owner
 from tests.support.meetings import motion
 from tests.web.console import signed_in
 from tests.web.desk import choose_item
@@ -159,3 +162,20 @@ async def test_the_code_file_signs_a_paper_form_for_the_present_wording(town, co
     api = await signed_in_by_code(town, members.voter_key(holder), members.id)
     [proxy] = (await api.ask("GET", f"/api/elections/{meeting}/proxy")).json()["proxies"]
     assert [(given["subject"], given["answer"]) for given in proxy["directions"]["answers"]] == [(FEES, "no")]
+
+
+@pytest.mark.extended
+async def test_a_paper_form_has_an_elections_ballot(pages: Pages) -> None:
+    assembly = await Assembly.begun(pages.town, Owner("Ada"), [Owner("Berg")])
+    await assembly.chair.add_vote({"questions": [ballot("approval")]})
+    login = signed_in(pages.town.organiser_account)
+    async with pages.at(f"/manage/#{assembly.id}/proxies", script=login, viewport=LAPTOP) as page:
+        await page.get_by_role("button", name="Enter a new form: Berg").click()
+        for name in ("Ida", "Kim"):
+            await answer(page, "dialog", "board", name)
+        await look(page, "election")
+        await page.click("dialog[open] button.main")
+        await says(page, "The form is saved.")
+    ask = asking((await assembly.login(assembly.holder)).api)
+    [proxy] = (await ask("GET", f"/elections/{assembly.id}/proxy"))["proxies"]
+    assert [mark["name"] for mark in proxy["directions"]["contest_answers"][0]["marks"]] == ["Ida", "Kim"]

@@ -9,6 +9,7 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import b64
 from ballot.voting import codes
 from tests.stories.people import press, says
+from tests.support.contest_ballots import ballot
 from tests.support.holders import Assembly, Owner
 from tests.support.meetings import motion
 from tests.web.shots import SIZES, SMALL, flaws
@@ -121,3 +122,39 @@ async def test_a_stale_tab_saves_only_its_own_change(pages):
         await answer(phone, "dogs", "Abstain")
         await press(phone, "Save the instructions")
         await expect(phone.locator(".given-answers dd")).to_have_text(["No", "Abstain"])
+
+
+@pytest.mark.parametrize(
+    "has_codes", [pytest.param(False, marks=pytest.mark.extended), True], ids=["by mail", "with codes"]
+)
+async def test_a_member_marks_each_elections_own_ballot(pages, has_codes):
+    ada = Owner("Ada")
+    assembly = await Assembly.begun(pages.town, Owner("Margaret Hale"), [ada], has_codes=has_codes)
+    board = await assembly.chair.add_vote({"questions": [ballot("stv")]})
+    prize = ballot("score") | {"text": "Who gets the prize?", "rules": {"max_score": 50}}
+    for question in (ROOF, ballot("open_list") | {"text": "Who joins the council?"}, prize):
+        await assembly.chair.add_vote({"questions": [question]})
+    async with phone_of(pages, assembly, ada) as phone:
+        await phone.get_by_text("Voting instructions").click()
+        for name in ("Kim", "Ida"):
+            await phone.get_by_role("group", name="board").get_by_role("button", name=name).click()
+        await answer(phone, "roof", "No")
+        await phone.get_by_role("spinbutton", name="Jo").fill("2")
+        await phone.get_by_role("textbox", name="Ida").fill("51")
+        await press(phone, "Save the instructions")
+        await expect(phone.get_by_text("Please use whole numbers")).to_be_in_viewport()
+        await phone.get_by_role("textbox", name="Ida").fill("50")
+        await look(phone, "form-elections")
+        await press(phone, "Save the instructions")
+        summary = phone.locator(".given-answers dd")
+        await expect(summary).to_have_text(["1. Kim, 2. Ida", "No", "Jo \N{MULTIPLICATION SIGN}2", "Ida: 50"])
+
+        await assembly.organiser.amend(board, {"questions": [ballot("stv") | {"options": ["Ida", "Jo", "Kim", "Bo"]}]})
+        await pages.town.all_applied()
+        await phone.reload()
+        await phone.get_by_text("Change my instructions").click()
+        await expect(phone.get_by_role("spinbutton", name="Jo")).to_have_value("2")
+        await answer(phone, "council", "sees fit")
+        await press(phone, "Save the instructions")
+        await expect(summary).to_contain_text(["you answered “1. Kim, 2. Ida”", "No", "sees fit", "Ida: 50"])
+        await look(phone, "given-elections")

@@ -4,12 +4,16 @@ import asyncio
 import os
 import re
 from contextlib import asynccontextmanager
+from itertools import permutations
 
 import pytest
 from playwright.async_api import expect
 
+from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes
 from tests.stories.people import press, says
+from tests.support.contest_ballots import ballot
+from tests.support.drafting import contest
 from tests.support.holders import Assembly, Owner
 from tests.web.polls import only_posts
 from tests.web.shots import SIZES, SMALL, flaws
@@ -226,3 +230,104 @@ async def test_a_holder_gives_several_votes_to_one_person_on_her_directed_ballot
         await press(phone, "Cast these ballots (2)")
         await expect(phone.locator(".whose")).to_contain_text("Your own vote")
     assert await totals(assembly, vote) == [[1, 1], [2, 4]]
+
+
+async def direct_contest(assembly, member, options):
+    """Enters a form that marks these options in the meeting's first contest."""
+    first = (await assembly.ask("GET", f"/meetings/{assembly.id}/motions"))["contests"][0]
+    marks = [{"candidate": first["candidates"][option]} for option in options]
+    form = {"answers": [], "contest_answers": [{"contest": first["id"], "wording": first["wording"], "marks": marks}]}
+    await assembly.ask("PUT", f"/elections/{assembly.id}/proxies/{member.id}/directions", form)
+
+
+async def directed_board(town, method, answers, scheme="open"):
+    members = [Owner(f"Owner {number}", 1 + number % 2) for number in range(len(answers))]
+    assembly = await Assembly.begun(town, Owner("Ada"), members, scheme)
+    vote = await assembly.chair.add_vote({"questions": [ballot(method)]})
+    for member, answer in zip(members, answers, strict=True):
+        await direct_contest(assembly, member, answer)
+    return assembly, vote, members
+
+
+async def test_answers_on_a_lone_candidate_stay_in_sight_when_she_gains_a_rival(pages):
+    members = [Owner(name) for name in NAMES[:4]]
+    assembly = await Assembly.begun(pages.town, Owner("Ada"), members)
+    vote = await assembly.chair.add_vote({"contests": [contest("Treasurer", "Yan", if_unopposed="yes_no")]})
+    for member, answer in zip(members, ["yes", "yes", "no"], strict=False):
+        await assembly.direct(member, [((await assembly.motions(vote))[0], answer)])
+    [office] = (await assembly.organiser.election(vote))["contests"]
+    await assembly.organiser.amend(
+        vote, {"contests": [office | {"candidates": [*office["candidates"], {"name": "Bo"}]}]}
+    )
+    async with phone_of(pages, assembly) as phone:
+        await assembly.open(vote)
+        await says(phone, "only advice", "Cast these ballots (3)")
+        await look(phone, "holder-rival")
+        await press(phone, "Your own vote")
+        await review(phone, "Bo")
+        await press(phone, "Cast the same on all my ballots (2)")
+        await phone.get_by_role("group", name=re.compile("Answered “Yes” to .*Yan")).get_by_label("Yan").check()
+        await phone.get_by_role("group", name=re.compile("Answered “No” to .*Yan")).get_by_label("Bo").check()
+        await press(phone, "Cast these ballots (3)")
+        await expect(phone.locator(".notice.good")).to_have_count(5)
+    assert await totals(assembly, vote) == [[2, 3]]
+
+
+@pytest.mark.extended
+async def test_thirty_ballots_for_a_board_are_cast_in_one_step_even_after_a_withdrawal(pages):
+    assembly, vote, _ = await directed_board(pages.town, "approval", [[0], [1], [0, 1], [2, 0], [1, 2], []] * 5)
+    async with phone_of(pages, assembly) as phone:
+        await assembly.open(vote)
+        await expect(phone.locator(".answer-totals strong")).to_have_text(["15", "15", "10", "5"])
+        await look(phone, "holder-board")
+        await assembly.organiser.withdraw_candidate(vote, 0, "Kim")
+        await phone.get_by_label("Follow the answers as far as this ballot allows (10)").check()
+        await look(phone, "holder-withdrawal")
+        await press(phone, "Cast these ballots (30)")
+        await expect(phone.locator(".whose")).to_contain_text("Your own vote")
+    assert await totals(assembly, vote) == [[20, 20]]
+
+
+@pytest.mark.extended
+async def test_many_different_rankings_that_became_advice_take_one_decision(pages):
+    assembly, vote, _ = await directed_board(pages.town, "irv", list(permutations(range(3))))
+    await assembly.organiser.amend(vote, {"questions": [ballot("approval")]})
+    async with phone_of(pages, assembly) as phone:
+        await assembly.open(vote)
+        await phone.get_by_text("See the different answers (6)").click()
+        await phone.get_by_role("group", name="One decision for these members (6)").get_by_label("Jo").check()
+        await look(phone, "holder-together")
+        await press(phone, "Cast these ballots (6)")
+        await expect(phone.locator(".whose")).to_contain_text("Your own vote")
+    assert await totals(assembly, vote) == [[0, 9, 0]]
+
+
+@pytest.mark.extended
+async def test_single_marks_fill_a_runoff_and_give_its_hands(pages):
+    assembly, vote, members = await directed_board(pages.town, "plurality", [[]] * 5, "blind")
+    await assembly.organiser.amend(vote, {"questions": [ballot("plurality") | {"rules": {"needs": ">1/2"}}]})
+    for member, option in zip(members, [0, 1, 1, 2, 2], strict=True):
+        await direct_contest(assembly, member, [option])
+    async with phone_of(pages, assembly) as phone:
+        await assembly.open(vote)
+        await press(phone, "Cast these ballots (5)")
+        await expect(phone.locator(".whose")).to_contain_text("Your own vote")
+        assert await totals(assembly, vote) == [[1, 3, 3]]
+        runoff = unb64((await assembly.ask("POST", f"/elections/{b64(vote)}/second-round", {}))["id"])
+        await assembly.open_by_hand(runoff, [assembly.holder, *members])
+        await expect(phone.locator(".answer-totals dt")).to_have_text(["Jo", "Kim"])
+        await expect(phone.locator(".answer-totals strong")).to_have_text(["2", "2"])
+        await expect(phone.locator(".hand-totals")).to_contain_text("Answered “Ida” on an earlier ballot")
+        await look(phone, "holder-runoff-hands")
+    await assembly.annul(runoff)
+
+
+@pytest.mark.extended
+async def test_a_holder_of_many_proxies_is_told_of_answers_that_are_not_put_to_a_vote(pages):
+    assembly, vote, _ = await directed_board(pages.town, "plurality", [[1]] * 5)
+    [office] = (await assembly.organiser.election(vote))["contests"]
+    async with phone_of(pages, assembly) as phone:
+        unopposed = office | {"candidates": office["candidates"][:1], "if_unopposed": "elected"}
+        await assembly.organiser.amend(vote, {"contests": [unopposed]})
+        await says(phone, "Members have answered this, but it is not put to a vote (5)")
+        await look(phone, "holder-gone")
