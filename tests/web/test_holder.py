@@ -266,7 +266,7 @@ async def test_answers_on_a_lone_candidate_stay_in_sight_when_she_gains_a_rival(
         await press(phone, "Your own vote")
         await review(phone, "Bo")
         await press(phone, "Cast the same on all my ballots (2)")
-        await phone.get_by_role("group", name=re.compile("Answered “Yes” to .*Yan")).get_by_label("Yan").check()
+        await phone.get_by_label("Follow the answers as far as this ballot allows (2)").check()
         await phone.get_by_role("group", name=re.compile("Answered “No” to .*Yan")).get_by_label("Bo").check()
         await press(phone, "Cast these ballots (3)")
         await expect(phone.locator(".notice.good")).to_have_count(5)

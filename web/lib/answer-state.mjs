@@ -141,7 +141,7 @@ function supportsNominee(answers, { candidate }) {
 /** Marks the candidates to whom the member said Yes before they had rivals. @param {Answer[]} answers @param {Contest} contest */
 function marksForNominees(answers, contest) {
   const nominees = answers.flatMap((answer) =>
-    "motion" in answer && answer.answer === "yes" ? (contest.nominees?.[answer.motion] ?? []) : [],
+    "motion" in answer && answer.answer === "yes" ? (contest.nominees[answer.motion] ?? []) : [],
   );
   const marks = nominees.map(({ id, name }) => ({ candidate: id, name, value: null }));
   const ticks = marks.length ? carriedOver({ method: "approval", marks, grades: [], max_points: 0 }, contest) : null;

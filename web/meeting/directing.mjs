@@ -209,10 +209,7 @@ export class Directing {
     const form = this.#forms.get(id) ?? new DirectionsForm(this.proxies.page, `instructions-${id}`);
     this.#forms.set(id, form);
     const proxy = this.proxies.givenBy(id);
-    const answers = answersIn(proxy?.directions).filter((answer) =>
-      this.#items.some((item) => answersOn(item, [answer]).length),
-    );
-    form.stored = { answers, text: ownText(proxy) };
+    form.stored = { answers: answersIn(proxy?.directions), text: ownText(proxy) };
     return form;
   }
 
