@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 NAMES = ["Ann", "Ben", "Cyd"]
 LISTS = [{"name": "Red", "candidates": ["Ann", "Ben"]}, {"name": "Blue", "candidates": ["Cyd"]}]
+LIST_RULES = {"formula": "dhondt", "seats": 2, "lists": LISTS}
 
 
 class MarkedBallot(NamedTuple):
@@ -56,9 +57,9 @@ BALLOTS = [
         "Ann: 1; Cyd: 2",
         {"Ann": 3},
     ),
-    MarkedBallot(_question("closed_list", 1, {"lists": LISTS, "seats": 2}), _ticks("Blue"), [4], "Blue", _ticks("Ann")),
+    MarkedBallot(_question("closed_list", 1, LIST_RULES), _ticks("Blue"), [4], "Blue", _ticks("Ann")),
     MarkedBallot(
-        _question("open_list", 2, {"lists": LISTS, "seats": 2, "list_votes": True}),
+        _question("open_list", 2, LIST_RULES | {"list_votes": True}),
         {"Red": 1},
         [3],
         "Red: 1",

@@ -23,6 +23,7 @@ import { frame, frameHash, parseFrame } from "../../web/lib/format/frame.mjs";
 import { isConsistent, isIncluded, leafHash, Tree } from "../../web/lib/format/merkle.mjs";
 import { Foreign, unpack } from "../../web/lib/format/msgpack.mjs";
 import * as orders from "../../web/lib/format/orders.mjs";
+import { answerOf, contestsDigest, contestWordingHash, marksOf } from "../../web/lib/format/proxy.mjs";
 import { checkReceipt, foundersOf } from "../../web/lib/format/receipt.mjs";
 import { ballotFlaws, parseBallot } from "../../web/schemes/blind/ballot.mjs";
 import { Context, openWithKeys, openWithSeed } from "../../web/schemes/blind/envelope.mjs";
@@ -43,6 +44,16 @@ const CHECKS = {
   },
   documents: ({ value, encoded }) => sameDocument(decode(unhex(encoded)), value) && hex(encode(value)) === encoded,
   msgpack: ({ value, encoded }) => same(shown(unpack(unhex(encoded), { textKeys: true })), value),
+  directions({ question: written, ids, wording, marks, answer, digest }, file) {
+    const question = readQuestion(written);
+    const form = [{ contest: unhex(file.contest), wording: unhex(wording), marks }];
+    return (
+      hex(contestWordingHash(file, question, ids)) === wording &&
+      same(marksOf(question, ids, answer), marks) &&
+      same(answerOf(question, ids, marks), answer) &&
+      hex(contestsDigest(unhex(file.directions), form)) === digest
+    );
+  },
   entries(one) {
     const { entry, problem } = readEntry(...bytesOf(one, "header", "public"));
     if (problem || entry === null) return false;

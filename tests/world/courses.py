@@ -12,6 +12,7 @@ from ballot.voting.election.book import happens
 from ballot.voting.election.remarks import WriteRemarks
 from ballot.voting.election.retention import YEAR_US
 from ballot.voting.meetings.agenda import Agenda
+from ballot.voting.meetings.contest_answers import ContestAnswer, Mark
 from ballot.voting.remarks import Remarks
 from tests.world import mixnet
 from tests.world.coded import KEY
@@ -141,11 +142,13 @@ def directed(vote: Vote) -> list[c.Command]:
     meeting = vote.meeting.election
     member, holder = map(vote.listed, vote.voters[:2])
     answer = MotionAnswer(bytes(16), bytes(32), "no", "Shall we?")
+    board = ContestAnswer(bytes(16), bytes(32), [Mark("k1", "Ada")])
     return [
         *vote.planning(),
         c.NameHolder(vote.command("name"), meeting, vote.organiser, holder, bytes(32)),
         c.AgreeToHold(vote.command("agree"), meeting, holder, bytes(32)),
         c.GiveProxy(vote.command("give"), meeting, b"", b"", member, holder, 1),
+        c.DirectContests(vote.command("mark"), meeting, b"", member, holder, "", [], [board], bytes(32)),
         c.DirectProxy(vote.command("direct"), meeting, b"", member, holder, "", [answer], bytes(32)),
         c.ReleaseHolder(vote.command("release"), meeting, b"", proxy.holder_commitment(bytes(32), holder)),
         c.NameHolder(vote.command("name again"), meeting, vote.organiser, holder, b"s" * 32),

@@ -12,6 +12,7 @@ from ballot.voting.definitions.definition import Question
 from ballot.voting.definitions.meeting import Excluded, Guest, InMeeting
 from ballot.voting.directions import MotionAnswer
 from ballot.voting.meetings.agenda import Agenda
+from ballot.voting.meetings.contest_answers import ContestAnswer, Mark
 from ballot.voting.proxy import holder_commitment
 from tests.world.coded import voter_key
 from tests.world.election import ELECTION, ORGANISER, ElectionLog
@@ -21,6 +22,7 @@ ANN, BARRED = PRESENT[0].voter, ABSENT[1]
 GUEST_KEY = voter_key(b"g" * 16)
 GUEST = c.NewVoter(b"g" * 16, b"g" * 32, "manager@example.org", b"s" * 32, 1, key=GUEST_KEY.public)
 ANSWER = MotionAnswer(bytes(16), bytes(32), "yes", "Shall we?")
+BOARD = ContestAnswer(bytes(16), bytes(32), [Mark("k1", "Ada")])
 STATED = InMeeting(
     MEETING.hex(),
     CENSUS,
@@ -48,6 +50,7 @@ class GuestLog(MeetingLog):
             c.NameHolder(b"name" * 4, MEETING, ORGANISER, GUEST.voter, bytes(32)),
             c.AgreeToHold(b"hold" * 4, MEETING, GUEST.voter, bytes(32)),
             c.DirectProxy(b"form" * 4, MEETING, b"", ANN, GUEST.voter, "", [ANSWER], bytes(32)),
+            c.DirectContests(b"tick" * 4, MEETING, b"", ANN, GUEST.voter, "", [ANSWER], [BOARD], bytes(32)),
             c.ReleaseHolder(b"free" * 4, MEETING, ORGANISER, holder_commitment(bytes(32), GUEST.voter)),
             c.WriteAgenda(b"plan" * 4, MEETING, ORGANISER, Agenda(place="The hall").encode(), 0),
             c.ChangeExclusion(b"stop" * 4, ELECTION, ORGANISER, MEETING, BARRED.voter, "It is his contract."),

@@ -164,6 +164,12 @@ GUEST_ATTACKS: dict[str, Attack] = {
     "answers have a false signature": attack(
         "ProxySignature", edit("ProxyDirected", signer=GUEST.key, signature=bytes(64)), "ProxyDirected"
     ),
+    "answers to contests are for somebody who holds no proxy": attack(
+        "ProxyWrongly", edit("ContestsDirected", holder=BOB), "ContestsDirected"
+    ),
+    "answers to contests have a false signature": attack(
+        "ProxySignature", edit("ContestsDirected", signer=GUEST.key, signature=bytes(64)), "ContestsDirected"
+    ),
     "a stranger names the holder of a meeting's proxies": attack(
         "NotOnCommittee", edit("HolderNamed", by=STRANGER), "HolderNamed"
     ),

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from tests.support.vectors import bytes_, choices, codes, counts, keys, ledger, votes
+from tests.support.vectors import bytes_, choices, codes, counts, directions, keys, ledger, votes
 from tests.support.vectors.fixed import fixed_chance
 
 FOLDER = Path(__file__).parents[2] / "data" / "vectors"
@@ -31,6 +31,7 @@ MAKERS: dict[str, Callable[[], Vectors]] = {
     "codes": codes.codes_,
     "orders": codes.orders_,
     "requests": codes.requests,
+    "directions": directions.contest_answers,
     "credentials": votes.credentials,
     "envelopes": votes.envelopes,
     "ballots": votes.ballots,
