@@ -9,11 +9,11 @@ import msgspec
 from ...projections.meetings.directions import AgendaMotion, Directions, read_directions
 from ...projections.roll import proxies
 from ...voting import commands as c
+from ...voting.contest_answers import ECHO_LENGTH, ContestAnswer, Mark, MarkedId, MarkValue
 from ...voting.definitions.looks import check_shown
 from ...voting.definitions.question import InvalidChoice
 from ...voting.directions import MOST_ANSWERS, SUBJECT_LENGTH, Choice, MotionAnswer, shortened
 from ...voting.election.corrections import MOST_LETTERS
-from ...voting.meetings.contest_answers import ECHO_LENGTH, ContestAnswer, Mark
 from ...voting.meetings.contest_lineage import AgendaContest
 from ..plumbing.fields import SignedSalt
 from ..plumbing.parse import B64, Input, decode, doc
@@ -45,10 +45,18 @@ class AnswerBody(Input, frozen=True):
     answer: Choice
 
 
+class MarkBody(Input, frozen=True):
+    candidate: MarkedId = ""
+    name: Annotated[str, doc("The name that is written in. Beside a `candidate` it is ignored.")] = ""
+    value: MarkValue = None
+
+
 class ContestAnswerBody(Input, frozen=True):
     contest: Annotated[B64, doc("The `id` of one of the meeting's contests.")]
     wording: Annotated[B64, doc("That contest's `wording`, which is a hash.")]
-    marks: Annotated[list[Mark], doc("In the order of preference, if the ballot has one. Without any, she abstains.")]
+    marks: Annotated[
+        list[MarkBody], doc("In the order of preference, if the ballot has one. Without any, she abstains.")
+    ]
 
 
 class DirectionsBody(Input, frozen=True):
@@ -148,7 +156,8 @@ def _contest_answers(
     kept = {answer.framed(): answer for answer in stored.contest_answers}
     checked: dict[bytes, ContestAnswer] = {}
     for number, body in enumerate(answers, 1):
-        answer = ContestAnswer(bytes(body.contest), bytes(body.wording), body.marks)
+        marks = [Mark(mark.candidate, mark.name, mark.value) for mark in body.marks]
+        answer = ContestAnswer(bytes(body.contest), bytes(body.wording), marks)
         label = f"contest answer {number}"
         if answer.contest in checked:
             raise Refused("BadRequest", f"{label} is the second one to its contest")

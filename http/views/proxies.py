@@ -11,11 +11,11 @@ from ...projections.meetings.directions import Directions
 from ...projections.meetings.named_holder import Naming, chosen_names
 from ...projections.roll import proxies
 from ...reports.catalogue import catalogue
+from ...voting.contest_answers import ContestAnswer, Mark, summary_lines, without_summary
 from ...voting.definitions.language import Language
 from ...voting.definitions.moment import to_time
 from ...voting.directions import Choice, as_instructions
 from ...voting.election.corrections import MOST_LETTERS
-from ...voting.meetings.contest_answers import ContestAnswer, Mark, summary_lines, without_summary
 from ..plumbing.fields import MemberNumber, RollMember
 from ..plumbing.parse import B64, doc
 from ..services import Services

@@ -6,13 +6,13 @@ from typing import NamedTuple, cast
 
 from ...ledger.format.base64url import b64
 from ...ledger.format.entry import Entry
+from ...voting.contest_answers import ContestAnswer
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.question import Question
 from ...voting.directions import MotionAnswer, motion_id, wording_hash
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.instructions import FormEvent
 from ...voting.events import ContestsDirected, HolderInstructed, ProxyDirected, read_event, read_private
-from ...voting.meetings.contest_answers import ContestAnswer
 from ...voting.meetings.contest_lineage import AgendaContest, ContestLineage, has_contests
 from ...voting.vote_links import Lineage
 from ..db.private import PrivateReader

@@ -7,8 +7,8 @@ import msgspec
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import proxy
+from ballot.voting.contest_answers import ContestAnswer, Mark, contests_digest
 from ballot.voting.directions import MotionAnswer, directions_digest
-from ballot.voting.meetings.contest_answers import ContestAnswer, Mark, contests_digest
 
 
 def asking(api):

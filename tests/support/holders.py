@@ -1,5 +1,7 @@
 """A meeting in which one member holds the proxies of all others, by mail or with voting codes, in any scheme."""
 
+import asyncio
+import json
 import secrets
 import time
 from dataclasses import dataclass, field
@@ -15,6 +17,7 @@ from ballot.demo.trustees import take_part
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes, orders
 from ballot.voting.definitions.definition import election_id
+from tests.support import node
 from tests.support.directions import answer_to, asking, direct, motions
 from tests.support.mix_town import invite_trustees, make_keys
 from tests.support.resending import final_answer
@@ -152,6 +155,18 @@ class Assembly:
         owner.account = owner.account or await self.town.account(owner.email)
         owner.account.api.index = max(owner.account.api.index, self.town.organiser_account.api.index)
         return owner.account
+
+    async def phone(self, vote, habits=()):
+        """Returns what the holder's phone makes of an open vote. `habits` says how she decides on its motions."""
+        ask = asking((await self.login(self.holder)).api)
+        routes = await ask("GET", f"/meetings/{self.id}/motions") | {
+            "vote": await ask("GET", f"/elections/{b64(vote)}"),
+            "hands": (await ask("GET", f"/elections/{b64(vote)}/proxy/hands"))["members"],
+            "proxies": (await ask("GET", f"/elections/{self.id}/proxy"))["proxies"],
+        }
+        data = json.dumps(routes | {"habits": habits})
+        [phone] = await asyncio.to_thread(node.run, "tests/api/proxies/holders_phone.mjs", data=data)
+        return phone
 
     async def cast(self, owner, vote, member, answers):
         """Casts the ballot of the member with this id, with the owner's login."""

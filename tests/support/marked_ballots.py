@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 NAMES = ["Ann", "Ben", "Cyd"]
 LISTS = [{"name": "Red", "candidates": ["Ann", "Ben"]}, {"name": "Blue", "candidates": ["Cyd"]}]
-LIST_RULES = {"formula": "dhondt", "seats": 2, "lists": LISTS}
+LIST_RULES = {"formula": "dhondt", "exhausted": "vacant", "seats": 2, "lists": LISTS}
 
 
 class MarkedBallot(NamedTuple):
@@ -59,7 +59,7 @@ BALLOTS = [
     ),
     MarkedBallot(_question("closed_list", 1, LIST_RULES), _ticks("Blue"), [4], "Blue", _ticks("Ann")),
     MarkedBallot(
-        _question("open_list", 2, LIST_RULES | {"list_votes": True}),
+        _question("open_list", 1, LIST_RULES | {"list_votes": True}),
         {"Red": 1},
         [3],
         "Red: 1",

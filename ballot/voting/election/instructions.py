@@ -14,10 +14,10 @@ from msgspec import UNSET, Meta, UnsetType
 from ...ledger.format.entry import Entry
 from .. import proxy
 from .. import tables as t
+from ..contest_answers import ECHO_LENGTH, ContestAnswer, contests_digest
 from ..cryptography.ed25519 import is_signed
 from ..directions import MOST_ANSWERS, MotionAnswer, directions_digest
 from ..life_cycle import PROXIES_OPEN
-from ..meetings.contest_answers import ECHO_LENGTH, ContestAnswer, contests_digest
 from ..state import Place, Put, View
 from .book import Changes, Decided, Violation, change, decision, definition_of, election_of, happens, organised_by, rule
 from .messages import Cause, Command, Ed25519, Event, Hash, Id, PrivatePart

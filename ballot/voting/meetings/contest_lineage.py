@@ -11,6 +11,7 @@ from functools import cached_property
 from msgspec.structs import replace
 
 from ...ledger.format.frame import frame_hash
+from ..contest_answers import ContestAnswer, Mark, checked_marks, contest_wording_hash, max_points
 from ..contests.model import DraftContest, QuestionIds
 from ..counting.traits import traits_of
 from ..definitions.definition import check_questions
@@ -19,7 +20,6 @@ from ..directions import SUBJECT_LENGTH, first_motion_id, motion_id, question_id
 from ..drafts.draft import ElectionDraft
 from ..drafts.questions.as_contests import contests_of
 from ..vote_links import Lineage
-from .contest_answers import ContestAnswer, Mark, checked_marks, contest_wording_hash, max_points
 
 
 @dataclass(frozen=True)

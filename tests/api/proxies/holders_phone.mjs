@@ -14,17 +14,19 @@ import {
 } from "../../../web/lib/directed-ballots.mjs";
 import { unbase64url } from "../../../web/lib/format/bytes.mjs";
 
-const { vote, motions, proxies, hands, habits } = JSON.parse(readFileSync(0, "utf8"));
+const { vote, motions, contests, proxies, hands, habits } = JSON.parse(readFileSync(0, "utf8"));
 const definition = readDefinition(unbase64url(vote.definition));
 /** @param {string} member */
 const proxyOf = (member) => proxies.find((/** @type {any} */ proxy) => proxy.member.id === member);
 const members = [...vote.voters.filter((/** @type {any} */ voter) => voter.as_proxy), ...hands];
-const ballots = proxyBallots({ id: vote.id, definition }, motions, members, proxyOf);
+const ballots = proxyBallots({ id: vote.id, definition }, motions, members, proxyOf, contests);
 const left = groupsOf(ballots)
   .filter((group) => !isFilledIn(group))
-  .map((group) => ({ ...group, decision: habits[group.question][group.answer ?? "none"] }));
+  .map((group) => ({ ...group, decision: habits[group.question]?.[group.answer ?? "none"] }));
 const decisions = Object.fromEntries(
-  left.map(({ key, question, decision }) => [key, ballotAnswer(definition.questions[question], decision)]),
+  left
+    .filter(({ decision }) => decision)
+    .map(({ key, question, decision }) => [key, ballotAnswer(definition.questions[question], decision)]),
 );
 /** @param {(ballot: (typeof ballots)[0]) => unknown} read */
 const byMember = (read) => Object.fromEntries(ballots.map((ballot) => [ballot.member.id, read(ballot)]));

@@ -8,9 +8,9 @@ from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.ledger.format.frame import frame_hash
 from ballot.voting import codes
+from ballot.voting.contest_answers import contest_wording_hash
 from ballot.voting.counting import METHODS
 from ballot.voting.definitions.definition import decode_definition
-from ballot.voting.meetings.contest_answers import contest_wording_hash
 from tests.support.directions import answer_to, asking, candidate_ids, contests, direct, marking, motions
 from tests.support.drafting import contest, question, refused
 from tests.support.holders import Assembly, Owner
@@ -234,6 +234,16 @@ async def test_contest_and_candidates_keep_their_ids_in_repeats_and_runoffs(comm
     await runoff.post("/annul", reason="Another mistake.")
     *_, last = await contests(committee.ask, meeting)
     assert (last["id"], last["wording"], last["round"]) == (first["id"], second["wording"], 2)
+
+
+async def test_a_contest_keeps_its_id_when_its_winner_declines_and_others_are_nominated(committee):
+    meeting = await committee.meeting(proxies=1)
+    offices = [contest("Clerk", "Eve", if_unopposed="elected"), contest("Treasurer", "Yan", if_unopposed="elected")]
+    vote = await committee.add_vote(meeting, title="Officers", contests=offices)
+    before = {own["text"]: own["id"] for own in await contests(committee.ask, meeting)}
+    await vote.post("/rulings", kind="declined", question=1, candidates=["Yan"], reason="No time.")
+    await vote.post("/repeat", nominated=[{"name": name, "question": 1} for name in ("Di", "Bo")])
+    assert {own["text"]: own["id"] for own in await contests(committee.ask, meeting)} == before
 
 
 @pytest.mark.parametrize("erased", ["member", "candidate", "list"])

@@ -4,8 +4,6 @@ The phone is the pages' own module, fed with the routes' answers. The expected c
 member read, and use neither hashes nor the ids of motions.
 """
 
-import asyncio
-import json
 import os
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
@@ -16,8 +14,7 @@ import pytest
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.paper import PaperBatch
-from tests.support import node
-from tests.support.directions import asking, motions
+from tests.support.directions import asking
 from tests.support.drafting import refused
 from tests.support.holders import Assembly, Owner
 from tests.support.meetings import MOTION
@@ -173,15 +170,7 @@ class Evening:
 
     async def _phone(self, item):
         """Returns what the holder's phone shows, after checking that it fills in nothing but answers to these words."""
-        ask = asking((await self.assembly.login(self.holder)).api)
-        routes = {
-            "vote": await ask("GET", f"/elections/{b64(item.vote)}"),
-            "motions": await motions(ask, self.assembly.id),
-            "hands": (await ask("GET", f"/elections/{b64(item.vote)}/proxy/hands"))["members"],
-            "proxies": (await ask("GET", f"/elections/{self.assembly.id}/proxy"))["proxies"],
-        }
-        data = json.dumps(routes | {"habits": self.habits})
-        [phone] = await asyncio.to_thread(node.run, "tests/api/proxies/holders_phone.mjs", data=data)
+        phone = await self.assembly.phone(item.vote, self.habits)
         for member in self._entitled(item, self.represented):
             assert phone["texts"][member.id] == self.texts.get(member, "")
             for number, filled in enumerate(phone["filled"][member.id]):

@@ -4,14 +4,14 @@ from typing import Any
 
 import msgspec
 
-from ballot.voting.definitions.question import Question
-from ballot.voting.meetings.contest_answers import (
+from ballot.voting.contest_answers import (
     ContestAnswer,
     Mark,
     ballot_answer,
     contest_wording_hash,
     contests_digest,
 )
+from ballot.voting.definitions.question import Question
 from tests.support.marked_ballots import BALLOTS, LIST_RULES, MarkedBallot
 
 DESCRIPTION = "Für zwei Jahre."

@@ -10,31 +10,34 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
-from ...ledger.format.frame import frame, frame_hash, u64
-from ..choice import decode_choice, encode_choice
-from ..counting import METHODS
-from ..counting.list_rules import lists_of
-from ..counting.method import NO_NUMBER, Form, NumberMethod
-from ..counting.seat_rules import read_rule
-from ..counting.traits import traits_of
-from ..definitions.question import InvalidChoice, Question
-from ..descriptions import doc
-from ..directions import SUBJECT_LENGTH, shortened
+from ..ledger.format.frame import frame, frame_hash, u64
+from .choice import decode_choice, encode_choice
+from .counting import METHODS
+from .counting.list_rules import lists_of
+from .counting.method import NO_NUMBER, Form, NumberMethod
+from .counting.seat_rules import read_rule
+from .counting.traits import traits_of
+from .definitions.question import InvalidChoice, Question
+from .descriptions import doc
+from .directions import SUBJECT_LENGTH, shortened
 
 SUMMARY_LENGTH = 6000
 ECHO_LENGTH = 8000
 """The longest text of a form that may repeat the summary of its member's answers."""
 
+MarkedId = Annotated[str, doc("One of the contest's `candidates`, or empty for a name that is written in.")]
+MarkValue = Annotated[
+    Annotated[int, Meta(ge=0, lt=2**31)] | None,
+    doc("The rank, the grade's number, the points or the votes. Null where a ballot only ticks or orders."),
+]
 
-class Mark(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+
+class Mark(msgspec.Struct, frozen=True):
     """What a member gives to one candidate or list."""
 
-    candidate: Annotated[str, doc("One of the contest's `candidates`, or empty for a name that is written in.")] = ""
-    name: Annotated[str, doc("As the member saw or wrote it. A request needs it only for a written name.")] = ""
-    value: Annotated[
-        Annotated[int, Meta(ge=0, lt=2**31)] | None,
-        doc("The rank, the grade's number, the points or the votes. Null where a ballot only ticks or orders."),
-    ] = None
+    candidate: MarkedId
+    name: Annotated[str, doc("As the member saw or wrote it.")]
+    value: MarkValue
 
     def framed(self) -> bytes:
         """Returns what a signature covers. The wording's hash covers the names of candidates."""
@@ -127,7 +130,7 @@ def ballot_answer(question: Question, ids: Sequence[str], marks: Sequence[Mark])
 def summary_lines(answers: Sequence[ContestAnswer], abstention: str) -> list[str]:
     """Writes a line for each answer, for programs that know only texts and motions.
 
-    >>> board = ContestAnswer(bytes(16), bytes(32), [Mark("k2", "Bo"), Mark("k1", "Ada")], "Board", "stv")
+    >>> board = ContestAnswer(bytes(16), bytes(32), [Mark("k2", "Bo", None), Mark("k1", "Ada", None)], "Board", "stv")
     >>> summary_lines([board], "Abstain")
     ['[Board → 1. Bo; 2. Ada]']
     """
