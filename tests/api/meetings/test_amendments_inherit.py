@@ -9,6 +9,7 @@ from ballot.http.services import Services
 from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import unb64
 from ballot.voting import commands as c
+from tests.support.both_audits import both
 from tests.support.drafting import contest, refused
 from tests.support.meetings import motion
 
@@ -44,7 +45,7 @@ async def voters(vote):
     return {voter["id"] for voter in (await vote.get("/roll"))["voters"]}
 
 
-async def test_exclusions_follow_the_motion_until_the_amendment_opens(committee):
+async def test_exclusions_follow_the_motion_until_the_amendment_opens(committee, tmp_path):
     main = await contract(committee)
     ada, bo, cy = await main.voter_ids()
     await exclude(main, ada)
@@ -65,6 +66,8 @@ async def test_exclusions_follow_the_motion_until_the_amendment_opens(committee)
     assert await excluded(repeat) == await excluded(nested) == {cy}
     await repeat.post("/open", by_hand=True)
     assert await voters(repeat) == {ada, bo}
+    [report] = both({"meeting": await committee.town.export()}, tmp_path)
+    assert report["findings"] == []
 
 
 async def test_a_further_round_inherits_from_the_repeat_of_its_motion(committee):

@@ -3,13 +3,14 @@
 import pytest
 
 from ballot.ledger.format.base64url import unb64
+from tests.support.both_audits import both
 from tests.support.drafting import contest, question, refused, winners
 from tests.support.minutes import minutes_text
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 
-async def test_a_ruling_settles_a_runoff_that_needs_no_majority(committee):
+async def test_a_ruling_settles_a_runoff_that_needs_no_majority(committee, tmp_path):
     chair = question("Chair", "Ada", "Bo", "Cy", needs=">1/2", of="roll", ties="open")
     first = await committee.add_vote(await committee.meeting(), questions=[chair])
     await first.open()
@@ -24,6 +25,8 @@ async def test_a_ruling_settles_a_runoff_that_needs_no_majority(committee):
     results = await first.results()
     assert winners(results) == [["Bo"]]
     assert results["rounds"][0][1]["changes"] == []
+    [report] = both({"meeting": await committee.town.export()}, tmp_path)
+    assert report["findings"] == []
 
 
 @pytest.mark.parametrize(

@@ -114,9 +114,16 @@ export class Focus {
 
   /** @param {Vote} vote */
   amendLink(vote) {
-    const label = t(isAboutMotions(vote) ? "desk.correct" : "chair.amend.candidates");
-    const moving = isAmendable(vote) ? linkButton(t("desk.move"), () => this.editing.move(vote)) : nothing;
-    return this.desk.isObserver ? nothing : [moving, linkButton(label, () => this.editing.amend(vote))];
+    if (this.desk.isObserver) return nothing;
+    if (isAmendable(vote)) return linkButton(t("desk.move"), () => this.editing.move(vote));
+    return isAboutMotions(vote) ? nothing : linkButton(t("chair.amend.candidates"), () => this.editing.amend(vote));
+  }
+
+  /** Draws what the chair can do to a motion without a vote. It scrolls with the wording, to leave room for warnings. @param {Vote} vote */
+  motionLinks(vote) {
+    if (this.desk.isObserver || !isAboutMotions(vote)) return nothing;
+    return html`<div class="tools">${linkButton(t("desk.correct"), () => this.editing.amend(vote))}
+      ${vote.first_round ? nothing : this.#dropLink(vote)}</div>`;
   }
 
   /** @param {Item} item @returns {Content} */
@@ -152,7 +159,7 @@ export class Focus {
         tag,
         body,
         warnings: status,
-        tools: [ruling, this.dropLink(vote)],
+        tools: [ruling, this.#dropLink(vote)],
         buttons: [steps.onward(vote.id), nominating],
       };
     }
@@ -174,7 +181,7 @@ export class Focus {
         steps.runningNotice(),
         lacksQuorum ? notice({ kind: "warn", text: t("desk.declare.inquorate") }) : nothing,
       ],
-      tools: [isFixed ? nothing : this.amendLink(vote), ruling, this.dropLink(vote)],
+      tools: [isFixed ? nothing : this.amendLink(vote), ruling, this.#dropLink(vote)],
       buttons: mayDeclare
         ? [controls.button(t("desk.declare"), declare, "main"), nominating, steps.later(vote.id)]
         : [steps.onward(vote.id), nominating],
@@ -182,7 +189,7 @@ export class Focus {
   }
 
   /** Draws the link that drops an item, which also undoes its declaration. Waiting amendments fall with their motion. @param {Vote} vote */
-  dropLink(vote) {
+  #dropLink(vote) {
     const { desk, steps } = this;
     if (desk.isObserver) return nothing;
     const drop = async () => {

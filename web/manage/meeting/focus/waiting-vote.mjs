@@ -18,7 +18,7 @@ import { WeightClasses } from "../../roll/weight-classes.mjs";
 import { takesTurns } from "../../trustee-keys.mjs";
 import { Exclusions } from "../exclusions.mjs";
 import { Obstacles } from "../obstacles.mjs";
-import { hasCandidates, isAboutMotions } from "../votes.mjs";
+import { hasCandidates } from "../votes.mjs";
 import { ballotView } from "./ballot-facts.mjs";
 import { capWarning, proxyWarning } from "./proxy-warnings.mjs";
 import { Rewording } from "./rewording.mjs";
@@ -84,12 +84,14 @@ export class WaitingVote {
     const entries = steps.business.entriesOf(vote.id);
     const reword = entries.find(({ kind }) => kind === "reword");
     const tag = { text: t("desk.tag.waiting") };
-    const mayDrop = isAboutMotions(vote) && !vote.first_round;
-    const amending = [this.focus.amendLink(vote), mayDrop ? this.focus.dropLink(vote) : nothing];
+    const amending = this.focus.amendLink(vote);
+    const links = this.focus.motionLinks(vote);
     const undone = undoneAmendmentsNotice(steps, entries, () => this.focus.editing.amend(vote));
-    if (reword && this.rewording.isAsked(vote, reword))
-      return { tag, warnings: undone, tools: [steps.showing(vote.id), amending], ...this.rewording.card(vote, reword) };
-    const body = [this.#annulled(vote), ballotView(vote, { hasFacts: true })];
+    if (reword && this.rewording.isAsked(vote, reword)) {
+      const { body: form, buttons } = this.rewording.card(vote, reword);
+      return { tag, body: [form, links], warnings: undone, tools: [steps.showing(vote.id), amending], buttons };
+    }
+    const body = [this.#annulled(vote), ballotView(vote, { hasFacts: true }), links];
     if (steps.business.runningVote)
       return { tag, body, warnings: steps.runningNotice(), tools: amending, buttons: steps.onward(vote.id) };
     if (this.#loaded !== vote.id || !entries.length) return { tag, body };
