@@ -40,9 +40,9 @@ function outcomeOf({ before, now, answers, round = 1, withdrawn = [], cast = [] 
   const members = answers.map((_, id) => ({ id, weight: 1, group: "" }));
   /** @returns {any} */
   const proxyOf = (id) => ({ directions: { contest_answers: [form(answers[id])] } });
-  const ballots = proxyBallots({ id: "vote", definition, withdrawn: [withdrawn] }, motions, members, proxyOf, [
-    contest,
-  ]);
+  const firstRound = { ...contest, vote: "first", round: 1, description: "", candidates: idsOf(original) };
+  const contests = round > 1 ? [firstRound, contest] : [contest];
+  const ballots = proxyBallots({ id: "vote", definition, withdrawn: [withdrawn] }, motions, members, proxyOf, contests);
   const decisions = (follows, separates) => planOf(groupsOf(ballots), { follows, separates }).decisions.length;
   return {
     filled: ballots.map((ballot) => fillIn(definition, ballot)[0]),

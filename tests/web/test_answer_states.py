@@ -68,6 +68,7 @@ def test_in_a_runoff_only_a_single_mark_for_somebody_who_still_stands_applies():
         (case("score", [-1, 0, -1], runoff), ("advice", None)),
         (case("plurality", [2], {"options": ["Bo", "Kim"]}), ("advice", [1])),
         (case("plurality", [2], runoff | {"text": "Who is to leave?"}), ("advice", [1])),
+        (case("plurality", [2], runoff | {"full_text": "For life."}), ("advice", [1])),
         (case("plurality", [2], runoff, withdrawn=["Kim"]), ("advice", None)),
     ]
     assert states(*(each | {"round": 2} for each, _ in expectations)) == [state for _, state in expectations]

@@ -13,6 +13,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes
 from tests.stories.people import press, says
 from tests.support.contest_ballots import ballot
+from tests.support.directions import contests, direct, marking
 from tests.support.drafting import contest
 from tests.support.holders import Assembly, Owner
 from tests.web.polls import only_posts
@@ -233,11 +234,10 @@ async def test_a_holder_gives_several_votes_to_one_person_on_her_directed_ballot
 
 
 async def direct_contest(assembly, member, options):
-    """Enters a form that marks these options in the meeting's first contest."""
-    first = (await assembly.ask("GET", f"/meetings/{assembly.id}/motions"))["contests"][0]
-    marks = [{"candidate": first["candidates"][option]} for option in options]
-    form = {"answers": [], "contest_answers": [{"contest": first["id"], "wording": first["wording"], "marks": marks}]}
-    await assembly.ask("PUT", f"/elections/{assembly.id}/proxies/{member.id}/directions", form)
+    """Enters a form that marks these options in the meeting's only contest."""
+    [board] = await contests(assembly.ask, assembly.id)
+    answer = marking(board, *(board["ballot"]["options"][option] for option in options))
+    await direct(assembly.ask, assembly.id, member.id, [], on_paper=True, contest_answers=[answer])
 
 
 async def directed_board(town, method, answers, scheme="open"):

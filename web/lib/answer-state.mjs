@@ -24,7 +24,7 @@ import { answerOf } from "./format/proxy.mjs";
  * @property {string[]} [withdrawn] The names of those who have withdrawn since the vote opened.
  *
  * @typedef {Schemas["MotionView"] & Asking} Motion
- * @typedef {Omit<Schemas["ContestView"], "ballot"> & Asking} Contest
+ * @typedef {Omit<Schemas["ContestView"], "ballot"> & Asking & {rounds: Schemas["ContestView"][]}} Contest
  * @typedef {Motion | Contest} Item
  */
 
@@ -50,6 +50,7 @@ export function itemsOf({ motions, contests = [] }) {
     ...contest,
     ballot: contest.ballot && readQuestion(contest.ballot),
     relatives: contest.motions,
+    rounds: contests.filter(({ id }) => id === contest.id),
   }));
   const items = [...motionItems, ...contestItems];
   if (!contests.length) return items;
@@ -94,7 +95,7 @@ export function answerState(answers, item) {
     return { state: "advice", onBallot: supportsNominee(answers, item) ? ballotAnswer(item.ballot, "yes") : null };
   }
   if ("motion" in answer) return { state: "advice", onBallot: marksForNominees(answers, item) };
-  const isIntact = isUnchanged && !answer.marks.some(({ name }) => hasWithdrawn(name, item));
+  const isIntact = isUnchanged && !answer.marks.some(({ name = "" }) => hasWithdrawn(name, item));
   const marks = isIntact ? answerOf(item.ballot, item.candidates, answer.marks) : carriedOver(answer, item);
   const applies = marks && (isIntact || holdsInRunoff(answer, item));
   return { state: applies ? "applies" : "advice", onBallot: marks && normalAnswer(item.ballot, marks) };
@@ -122,12 +123,23 @@ const isRating = ({ method }) => ["grades", "points"].includes(traitsOf(method).
  * Tells whether this is a single mark for somebody who stands in a later round, against nobody new to the member.
  * @param {ContestAnswer} answer @param {Contest} contest
  */
-function holdsInRunoff(answer, { round, ballot, candidates }) {
+function holdsInRunoff(answer, contest) {
+  const { round, ballot, candidates } = contest;
   if (round <= answer.round || answer.marks.length !== 1 || isRating(answer)) return false;
-  const [{ candidate, name }] = answer.marks;
+  const [{ candidate = "", name }] = answer.marks;
   const people = candidates.filter((id, number) => id && number !== ballot.rules.none_of_these);
   const stillStands = people.includes(candidate) && ballot.candidates[candidates.indexOf(candidate)] === name;
-  return stillStands && people.every((id) => answer.candidates.includes(id)) && hasSameSubject(answer, ballot.text);
+  return stillStands && people.every((id) => answer.candidates.includes(id)) && !isReworded(answer, contest);
+}
+
+/** Tells whether a later round is known to ask something else than the member answered. @param {ContestAnswer} answer @param {Contest} contest */
+function isReworded(answer, { ballot, description, rounds }) {
+  if (!hasSameSubject(answer, ballot.text)) return true;
+  const herRound = rounds.find(({ round }) => round === answer.round);
+  if (!herRound?.ballot) return false;
+  const hadSameCandidates = `${herRound.candidates}` === `${answer.candidates}`;
+  if (hadSameCandidates && herRound.wording !== answer.wording) return true;
+  return herRound.description !== description || readQuestion(herRound.ballot).fullText !== ballot.fullText;
 }
 
 /** Tells whether the member voted for the candidate who now stands for Yes or No. @param {Answer[]} answers @param {Motion} motion */
@@ -163,9 +175,9 @@ export function maxPoints({ method, rules }) {
 function carriedOver(answer, contest) {
   const { ballot, candidates: ids } = contest;
   if (!answer.marks.length) return [];
-  const remaining = answer.marks.filter(({ name }) => !hasWithdrawn(name, contest));
+  const remaining = answer.marks.filter(({ name = "" }) => !hasWithdrawn(name, contest));
   // A candidate under another name may be respelled, or somebody else.
-  if (remaining.some(({ candidate, name }) => ids.includes(candidate) && !ballot.candidates.includes(name)))
+  if (remaining.some(({ candidate = "", name }) => ids.includes(candidate) && !ballot.candidates.includes(name)))
     return null;
   const standing = remaining
     .map((mark) => ({ ...mark, candidate: ids[ballot.candidates.indexOf(mark.name)] }))

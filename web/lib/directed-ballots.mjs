@@ -80,7 +80,8 @@ function asSigned(item, definition) {
     "candidates" in item
       ? contestWordingHash(definition, item.ballot, item.candidates)
       : wordingHash(definition, item.ballot);
-  return { ...item, wording: base64url(hash), round: definition.first_round ? item.round : 1 };
+  const round = definition.first_round ? item.round : 1;
+  return { ...item, wording: base64url(hash), description: definition.description ?? "", round };
 }
 
 /** @param {number} question @param {Item | undefined} item @param {Answer[]} answers All of one member. @returns {Direction} */

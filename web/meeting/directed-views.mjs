@@ -4,7 +4,7 @@
 import { groupsOf, isFilledIn } from "../lib/directed-ballots.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { asWritten, button, dialog, notice } from "../ui/components.mjs";
-import { t } from "../ui/i18n.mjs";
+import { parts, t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { prose } from "../ui/text.mjs";
@@ -76,10 +76,12 @@ export function textsView(round, ballots) {
 function questionCard(holder, number, allGroups) {
   const question = holder.round.definition.questions[number];
   const groups = allGroups.filter((group) => group.question === number);
+  const withdrawn = holder.withdrawn[number]?.join(", ");
   const filled = groups.filter(isFilledIn);
   return html`<section class="question card">
     <h2><bdi>${question.text}</bdi></h2>
     ${fullText(question.fullText)}
+    ${withdrawn ? html`<p>${parts("vote.withdrawn", { names: asWritten(withdrawn) })}</p>` : nothing}
     ${filled.length ? html`<p class="hint">${t("holder.filled")}</p>${answerTotals(question, filled)}` : nothing}
     ${decisionsView(holder, number, groups)}
   </section>`;

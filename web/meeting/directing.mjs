@@ -145,6 +145,7 @@ export class Directing {
       <details class="instructions" .open=${isUnfolded} @toggle=${onToggle}>
         <summary>${t(proxy.instructions ? "directions.change" : "proxy.instructions")}</summary>
         <form novalidate @submit=${onSubmit}>
+          <h2 class="unseen">${t("proxy.title")}</h2>
           ${form.view(this.#items, parties)} ${isUnfolded ? proxies.problemAt(member.id) : nothing}
           ${button(t("proxy.instructions.save"), { kind: "main", type: "submit", busy: proxies.busy })}
         </form>

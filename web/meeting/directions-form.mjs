@@ -79,6 +79,11 @@ const contestAnswer = ({ id, wording, ballot, candidates, round }, marks) => ({
   candidates,
 });
 
+/** Keeps Enter after one candidate's points from sending the whole form. @param {KeyboardEvent} event */
+function stayOnEnter(event) {
+  if (event.key === "Enter" && event.target instanceof HTMLInputElement) event.preventDefault();
+}
+
 export class DirectionsForm {
   /** What the holder has now. @type {{answers: Answer[], text: string}} */
   stored = { answers: [], text: "" };
@@ -198,7 +203,7 @@ export class DirectionsForm {
     });
     const hasTitle = !text.startsWith(title.replace(/…$/, ""));
     const isContest = "candidates" in item;
-    return html`<fieldset class=${isContest ? "election" : "motion"}>
+    return html`<fieldset class=${isContest ? "election" : "motion"} @keydown=${isContest ? stayOnEnter : nothing}>
       <legend>${hasTitle ? html`<span class="hint">${asWritten(title)}</span>` : nothing}${asWritten(text)}</legend>
       ${fullText(item.description)} ${fullText(isContest ? item.ballot.fullText : item.full_text)}
       ${attachmentList(this.page, item.vote, item.attachments)} ${exclusionNotice(item, parties)}
