@@ -32,7 +32,7 @@ MarkValue = Annotated[
 ]
 
 
-class Mark(msgspec.Struct, frozen=True):
+class CandidateMark(msgspec.Struct, frozen=True):
     """What a member gives to one candidate or list."""
 
     candidate: MarkedId
@@ -51,7 +51,7 @@ class ContestAnswer(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     contest: Annotated[bytes, Meta(min_length=16, max_length=16)]
     wording: Annotated[bytes, Meta(min_length=32, max_length=32)]
-    marks: list[Mark]
+    marks: list[CandidateMark]
     subject: Annotated[str, Meta(max_length=SUBJECT_LENGTH)] = ""
     method: str = ""
     grades: list[str] = []
@@ -97,14 +97,14 @@ def max_points(question: Question) -> int:
     return method.numbers(question)[-1] if isinstance(method, NumberMethod) and method.form is Form.POINTS else 0
 
 
-def checked_marks(question: Question, ids: Sequence[str], marks: Sequence[Mark]) -> list[Mark]:
+def checked_marks(question: Question, ids: Sequence[str], marks: Sequence[CandidateMark]) -> list[CandidateMark]:
     """Returns the marks with their candidates' names. Raises InvalidChoice unless they make a valid ballot."""
     decode_choice([question], encode_choice([ballot_answer(question, ids, marks)]))
     names = {key: name for key, name in zip(ids, question.candidates, strict=True) if key}
-    return [Mark(mark.candidate, names.get(mark.candidate, mark.name), mark.value) for mark in marks]
+    return [CandidateMark(mark.candidate, names.get(mark.candidate, mark.name), mark.value) for mark in marks]
 
 
-def ballot_answer(question: Question, ids: Sequence[str], marks: Sequence[Mark]) -> Sequence[int | str]:
+def ballot_answer(question: Question, ids: Sequence[str], marks: Sequence[CandidateMark]) -> Sequence[int | str]:
     """Returns the marks as a ballot has them. Raises InvalidChoice if no ballot could."""
     numbers = {key: number for number, key in enumerate(ids) if key}
     marked = [mark.candidate for mark in marks if mark.candidate]
@@ -130,7 +130,8 @@ def ballot_answer(question: Question, ids: Sequence[str], marks: Sequence[Mark])
 def summary_lines(answers: Sequence[ContestAnswer], abstention: str) -> list[str]:
     """Writes a line for each answer, for programs that know only texts and motions.
 
-    >>> board = ContestAnswer(bytes(16), bytes(32), [Mark("k2", "Bo", None), Mark("k1", "Ada", None)], "Board", "stv")
+    >>> marks = [CandidateMark("k2", "Bo", None), CandidateMark("k1", "Ada", None)]
+    >>> board = ContestAnswer(bytes(16), bytes(32), marks, "Board", "stv")
     >>> summary_lines([board], "Abstain")
     ['[Board → 1. Bo; 2. Ada]']
     """

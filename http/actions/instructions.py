@@ -9,7 +9,7 @@ import msgspec
 from ...projections.meetings.directions import AgendaMotion, Directions, read_directions
 from ...projections.roll import proxies
 from ...voting import commands as c
-from ...voting.contest_answers import ECHO_LENGTH, ContestAnswer, Mark, MarkedId, MarkValue
+from ...voting.contest_answers import ECHO_LENGTH, CandidateMark, ContestAnswer, MarkedId, MarkValue
 from ...voting.definitions.looks import check_shown
 from ...voting.definitions.question import InvalidChoice
 from ...voting.directions import MOST_ANSWERS, SUBJECT_LENGTH, Choice, MotionAnswer, shortened
@@ -156,7 +156,7 @@ def _contest_answers(
     kept = {answer.framed(): answer for answer in stored.contest_answers}
     checked: dict[bytes, ContestAnswer] = {}
     for number, body in enumerate(answers, 1):
-        marks = [Mark(mark.candidate, mark.name, mark.value) for mark in body.marks]
+        marks = [CandidateMark(mark.candidate, mark.name, mark.value) for mark in body.marks]
         answer = ContestAnswer(bytes(body.contest), bytes(body.wording), marks)
         label = f"contest answer {number}"
         if answer.contest in checked:

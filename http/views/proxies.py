@@ -11,7 +11,7 @@ from ...projections.meetings.directions import Directions
 from ...projections.meetings.named_holder import Naming, chosen_names
 from ...projections.roll import proxies
 from ...reports.catalogue import catalogue
-from ...voting.contest_answers import ContestAnswer, Mark, summary_lines, without_summary
+from ...voting.contest_answers import CandidateMark, ContestAnswer, summary_lines, without_summary
 from ...voting.definitions.language import Language
 from ...voting.definitions.moment import to_time
 from ...voting.directions import Choice, as_instructions
@@ -44,7 +44,7 @@ class ContestAnswerView(msgspec.Struct, frozen=True):
 
     contest: Annotated[B64, doc("The `id` of one of the meeting's contests.")]
     wording: Annotated[B64, doc("The hash of the ballot as the member saw it.")]
-    marks: Annotated[list[Mark], doc("In her order. Without any, she abstains.")]
+    marks: Annotated[list[CandidateMark], doc("In her order. Without any, she abstains.")]
     subject: Annotated[str, doc("The beginning of its question.")]
     method: Annotated[str, doc("How the ballot was to be marked and counted.")]
     grades: Annotated[list[str], doc("The scale of a method with grades, the best first.")]

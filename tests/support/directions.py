@@ -7,7 +7,7 @@ import msgspec
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import proxy
-from ballot.voting.contest_answers import ContestAnswer, Mark, contests_digest
+from ballot.voting.contest_answers import CandidateMark, ContestAnswer, contests_digest
 from ballot.voting.directions import MotionAnswer, directions_digest
 
 
@@ -49,7 +49,7 @@ def marking(contest, *names, **values):
 
 
 def _as_signed(answer):
-    marks = msgspec.convert(answer["marks"], list[Mark])
+    marks = msgspec.convert(answer["marks"], list[CandidateMark])
     return ContestAnswer(unb64(answer["contest"]), unb64(answer["wording"]), marks)
 
 

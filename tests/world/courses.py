@@ -7,7 +7,7 @@ from ballot.ledger.decision import NewEvent
 from ballot.voting import commands as c
 from ballot.voting import events as e
 from ballot.voting import proxy
-from ballot.voting.contest_answers import ContestAnswer, Mark
+from ballot.voting.contest_answers import CandidateMark, ContestAnswer
 from ballot.voting.directions import MotionAnswer
 from ballot.voting.election.book import happens
 from ballot.voting.election.remarks import WriteRemarks
@@ -142,7 +142,7 @@ def directed(vote: Vote) -> list[c.Command]:
     meeting = vote.meeting.election
     member, holder = map(vote.listed, vote.voters[:2])
     answer = MotionAnswer(bytes(16), bytes(32), "no", "Shall we?")
-    board = ContestAnswer(bytes(16), bytes(32), [Mark("k1", "Ada", None)])
+    board = ContestAnswer(bytes(16), bytes(32), [CandidateMark("k1", "Ada", None)])
     return [
         *vote.planning(),
         c.NameHolder(vote.command("name"), meeting, vote.organiser, holder, bytes(32)),

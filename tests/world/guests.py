@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from ballot.schemes.blind.voting.definition import BlindDefinition, pad_length
 from ballot.voting import codes
 from ballot.voting import commands as c
-from ballot.voting.contest_answers import ContestAnswer, Mark
+from ballot.voting.contest_answers import CandidateMark, ContestAnswer
 from ballot.voting.definitions.definition import Question
 from ballot.voting.definitions.meeting import Excluded, Guest, InMeeting
 from ballot.voting.directions import MotionAnswer
@@ -22,7 +22,7 @@ ANN, BARRED = PRESENT[0].voter, ABSENT[1]
 GUEST_KEY = voter_key(b"g" * 16)
 GUEST = c.NewVoter(b"g" * 16, b"g" * 32, "manager@example.org", b"s" * 32, 1, key=GUEST_KEY.public)
 ANSWER = MotionAnswer(bytes(16), bytes(32), "yes", "Shall we?")
-BOARD = ContestAnswer(bytes(16), bytes(32), [Mark("k1", "Ada", None)])
+BOARD = ContestAnswer(bytes(16), bytes(32), [CandidateMark("k1", "Ada", None)])
 STATED = InMeeting(
     MEETING.hex(),
     CENSUS,

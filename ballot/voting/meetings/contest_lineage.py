@@ -11,7 +11,7 @@ from functools import cached_property
 from msgspec.structs import replace
 
 from ...ledger.format.frame import frame_hash
-from ..contest_answers import ContestAnswer, Mark, checked_marks, contest_wording_hash, max_points
+from ..contest_answers import CandidateMark, ContestAnswer, checked_marks, contest_wording_hash, max_points
 from ..contests.model import DraftContest, QuestionIds
 from ..counting.traits import traits_of
 from ..definitions.definition import check_questions
@@ -73,7 +73,7 @@ class AgendaContest:
     def wording(self) -> bytes | None:
         return contest_wording_hash(self.draft.description, self.ballot, self.candidates) if self.ballot else None
 
-    def answer(self, marks: Sequence[Mark]) -> ContestAnswer:
+    def answer(self, marks: Sequence[CandidateMark]) -> ContestAnswer:
         """Returns the answer with these marks on its ballot, which it must have. Raises InvalidChoice."""
         assert self.ballot
         assert self.wording
@@ -92,9 +92,10 @@ class AgendaContest:
 
 
 def has_contests(draft: ElectionDraft) -> bool:
-    """Tells whether a vote is about anything but plain motions."""
-    has_ballot = not all(traits_of(question.method).is_motion for question in draft.questions)
-    return has_ballot or draft.takes_nominations or bool(draft.nominees or draft.unopposed or draft.vacancies)
+    """Tells whether a vote is about anything but plain motions. A dropped one shows nobody as unopposed."""
+    methods = {question.method for question in draft.questions} | {contest.method for contest in draft.contests or ()}
+    has_only_motions = bool(methods) and all(traits_of(method).is_motion for method in methods)
+    return not has_only_motions or bool(draft.nominees or draft.unopposed or draft.vacancies)
 
 
 class ContestLineage:

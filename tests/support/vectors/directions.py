@@ -5,8 +5,8 @@ from typing import Any
 import msgspec
 
 from ballot.voting.contest_answers import (
+    CandidateMark,
     ContestAnswer,
-    Mark,
     ballot_answer,
     contest_wording_hash,
     contests_digest,
@@ -52,7 +52,7 @@ def _case(ballot: MarkedBallot) -> dict[str, Any]:
     question = msgspec.convert(ballot.question, Question)
     ids = ["" if number == question.other else f"k{11 - number}" for number in range(len(question.candidates))]
     by_name = dict(zip(question.candidates, ids, strict=True))
-    marks = [Mark(by_name.get(name, ""), name, value) for name, value in ballot.marks.items()]
+    marks = [CandidateMark(by_name.get(name, ""), name, value) for name, value in ballot.marks.items()]
     assert ballot_answer(question, ids, marks) == ballot.answer
     wording = contest_wording_hash(DESCRIPTION, question, ids)
     return {
