@@ -85,6 +85,7 @@ async def _read_votes(
     statuses = await _statuses(connection, meeting, rows)
     lineage = await read_lineage(connection, meeting.election)
     unapplied, undone = await amendment_mismatches(connection, services.private, meeting.election, lineage)
+    excluded = await meetings.excluded_by_vote(connection, meeting.election)
     family = Family()
     votes = []
     for row in rows:
@@ -102,6 +103,7 @@ async def _read_votes(
             amends=b64(lineage.motion_of(name) or b""),
             unapplied_amendments=list(map(b64, unapplied.get(name, ()))),
             undone_amendments=list(map(b64, undone.get(name, ()))),
+            excluded=excluded.get(name, set()),
         )
         votes.append(vote)
     return votes
@@ -120,12 +122,7 @@ async def _without_quorum(connection: Connection, meeting: MeetingRow, votes: Se
     """Finds the votes that would lack the meeting's quorum if they opened now. Their excluded members do not count."""
     if not meeting.quorum:
         return set()
-    excluded = await meetings.excluded_by_vote(connection, meeting.election)
-    barred = {
-        vote.id: frozenset(excluded.get(unb64(vote.id), ()))
-        for vote in votes
-        if vote.status is DRAFT or vote.next_round
-    }
+    barred = {vote.id: frozenset(vote.excluded) for vote in votes if vote.status is DRAFT or vote.next_round}
     headcounts = await meetings.headcounts_without(connection, meeting.election, set(barred.values()))
     return {
         vote

@@ -33,12 +33,15 @@ class BusinessWarningView(msgspec.Struct, frozen=True, omit_defaults=True):
             "the amendment in `vote`, which was annulled and no longer stands. `amendment_waiting`: the amendment in "
             "`vote` is not decided yet. `motion_held`: this amends the motion in `vote`, which was put already. "
             "`directed_uncast`: `members` answered this vote, and their ballots are not cast. `holder_excluded` and "
-            "`holder_absent`: `members` would have no vote, because their holder has none."
+            "`holder_absent`: `members` would have no vote, because their holder has none. `members_answered`: "
+            "`members` answered on candidates without rivals, which counts only if a vote is held. "
+            "`exclusions_differ`: `members` are excluded from this amendment or from its motion in `vote`, but not "
+            "from both."
         ),
     ]
     vote: Annotated[B64 | None, doc("The id of the other vote that the `code` speaks of.")] = None
     obstacle: Obstacle | None = None
-    members: Annotated[int | None, doc("How many who rely on a holder are affected.")] = None
+    members: Annotated[int | None, doc("How many members are affected.")] = None
 
 
 class BusinessEntryView(msgspec.Struct, frozen=True):

@@ -59,7 +59,9 @@ def states_only_the_reason(difference):
         return False
     subject, place = map(int, difference.field.split(".")[2:4])
     statement = statements[subject][place]
-    return statement["key"] == "ruling.reason" and "By letter." in statement["text"]
+    return statement["key"] == "ruling.reason" and any(
+        reason in statement["text"] for reason in ("By letter.", "As announced.")
+    )
 
 
 MOMENT = r"\d+ \w+ \d+, <time> UTC"

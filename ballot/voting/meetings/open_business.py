@@ -37,15 +37,21 @@ WarningCode = Literal[
     "directed_uncast",
     "holder_excluded",
     "holder_absent",
+    "members_answered",
+    "exclusions_differ",
 ]
 
 
 class DirectedBallots(NamedTuple):
-    """Counts the absent members who rely on a holder, and whose ballots in a vote are at risk."""
+    """Counts the absent members who rely on a holder, and whose ballots in a vote are at risk.
+
+    `answered` is counted only where candidates could be elected without a vote.
+    """
 
     uncast: int = 0
     holder_excluded: int = 0
     holder_absent: int = 0
+    answered: int = 0
 
 
 NONE_AT_RISK = DirectedBallots()
@@ -72,6 +78,7 @@ class MeetingVote:
     lacks_quorum: bool = False
     has_obstacle: bool = False
     directed: DirectedBallots = NONE_AT_RISK
+    excluded: Set[bytes] = frozenset()
 
     @property
     def follows(self) -> str:
@@ -267,18 +274,25 @@ class _Meeting:
 
     def _waiting(self, vote: MeetingVote) -> Iterator[BusinessEntry]:
         obstacle = [BusinessWarning("obstacle")] if vote.has_obstacle else []
+        answered = vote.directed.answered
+        answers = [BusinessWarning("members_answered", members=answered)] if answered else []
         if vote.draft.needs_no_vote:
             if not vote.is_declared and any(position.names for position in vote.unopposed):
-                yield BusinessEntry("declare", vote.id, vote.id, warnings=obstacle)
+                yield BusinessEntry("declare", vote.id, vote.id, warnings=answers + obstacle)
             return
         continued = next((contest for contest in self._contests if vote.continues(contest.decision)), None)
         offices = self._earlier_offices(on_ballot(vote.draft), continued) if vote.draft.across_meeting else []
-        warnings = [*_warnings(vote, vote.draft.questions, offices), *self._amendment_warnings(vote), *obstacle]
+        warnings = [
+            *_warnings(vote, vote.draft.questions, offices),
+            *self._amendment_warnings(vote),
+            *answers,
+            *obstacle,
+        ]
         kind: BusinessKind = "reword" if vote.unapplied_amendments else "vote"
         yield BusinessEntry(kind, self._item_of(vote), vote.id, None, warnings, vote.unapplied_amendments)
 
     def _amendment_warnings(self, vote: MeetingVote) -> Iterator[BusinessWarning]:
-        """Finds where this vote would come out of order with its amendments, or with the motion that it amends."""
+        """Finds where this vote is out of step with its amendments, or with the motion that it amends."""
         for amendment in vote.undone_amendments:
             yield BusinessWarning("amendment_undone", amendment)
         undecided = {contest.latest.id for contest in self._contests if contest.needs_round or contest.needs_ruling}
@@ -289,6 +303,8 @@ class _Meeting:
         rounds = [other for other in self._live if vote.amends in (other.id, self._item_of(other))]
         if rounds and not any(motion.status in (DRAFT, FROZEN) or motion.next_round for motion in rounds):
             yield BusinessWarning("motion_held", vote.amends)
+        if rounds and (members := rounds[-1].excluded ^ vote.excluded):
+            yield BusinessWarning("exclusions_differ", rounds[-1].id, len(members))
 
     def _earlier_offices(self, names: Sequence[str], continued: _Contest | None) -> list[str]:
         """Finds the unsettled votes in which one of these people may still win an earlier office."""
