@@ -1,7 +1,7 @@
 """Generated meetings keep faith with absent members, excluded members and those who were elected.
 
-The chair follows the open business, and the holder the pages' own modules. What must happen is worked out from the words
-that each member read, without hashes or ids.
+The chair follows the open business, and the holder the pages' own modules. What must happen is worked out from the
+words that each member read, without hashes or ids.
 """
 
 import asyncio
@@ -112,7 +112,8 @@ class ChairWithProxies(Chair):
         await direct(self.committee.ask, self.meeting, member, motions, on_paper=True, contest_answers=contests)
 
     def _respondents(self, texts):
-        return {member for member, answers in self.answers.items() if answers.keys() & set(map(topic_of, texts))}
+        topics = set(map(topic_of, texts))
+        return {member for member, answers in self.answers.items() if answers.keys() & topics}
 
     def _nominee(self):
         self.nominees += 1
