@@ -12,7 +12,7 @@ from typing import Literal
 
 from ..ledger.format.frame import frame_hash, u64
 
-Link = Literal["amends", "inherits", "repeats"]
+Link = Literal["amends", "fills", "inherits", "repeats"]
 
 DIGEST_BYTES = 6
 MARK_BYTES = 5
@@ -23,6 +23,11 @@ def amendment_id(new_id: bytes, motion: bytes, *, inherits: bool) -> bytes:
     mark = _digest("inherits", motion)[:MARK_BYTES] if inherits else b""
     ending = mark + _digest("amends", motion)
     return new_id[: -len(ending)] + ending
+
+
+def by_election_id(new_id: bytes, vote: bytes, question: int) -> bytes:
+    """Derives the id of a vote that fills the seats which this question has left open."""
+    return new_id[:-DIGEST_BYTES] + _digest("fills", vote + u64(question))
 
 
 def repeat_of(vote: bytes) -> bytes:
@@ -91,6 +96,11 @@ class Lineage:
     @cached_property
     def _inherited_from(self) -> dict[bytes, bytes]:
         return {vote: motion for vote, motion in self.motions().items() if self.inherits(vote)}
+
+    def by_elections(self, vote: bytes, question: int) -> list[bytes]:
+        """Lists the newest attempt at each by-election for this question's open seats."""
+        originals = (other for other in self._votes if other == by_election_id(other, vote, question))
+        return [_chain(original, self._repeated_by)[-1] for original in originals]
 
     def motions(self) -> dict[bytes, bytes]:
         """Returns the `motion_of` each amendment."""

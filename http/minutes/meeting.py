@@ -21,11 +21,15 @@ from ...reports.document import (
     paragraph,
 )
 from ...reports.numbering import NumberedItem
+from ...reports.statements.minutes import referring_to_by_elections
+from ...reports.statements.model import ResultStatement
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.definitions.question import Question
 from ...voting.drafts.draft import ElectionDraft
+from ...voting.meetings.by_elections import by_elections, seats_offered
 from ...voting.meetings.open_business import BusinessEntry
+from ...voting.seating.decision_types import Decision
 from ..views.agenda import AgendaView
 from .business import Business
 from .people import attendance_table, substitute_table
@@ -75,6 +79,18 @@ class MeetingSheet(MinutesSheet):
         ]
         participation = self.section("minutes.annex.participation", counted)
         return self.assemble(body, lines, [*attempts, *participation, *self.section("minutes.annex.present", people)])
+
+    def with_by_elections(self, statements: list[ResultStatement], decision: Decision) -> list[ResultStatement]:
+        ids = by_elections(decision, self._meeting.lineage)
+        votes = [vote for vote in (*self.record.votes, *self.record.without_vote) if vote.id in ids]
+        votes = [vote for vote in votes if (vote.results.tally or vote.results.unopposed) and not vote.results.annulled]
+        if not votes:
+            return statements
+        views = (vote.election for vote in votes)
+        seats = sum(seats_offered(view.questions, view.unopposed, view.vacancies) for view in views)
+        return referring_to_by_elections(
+            statements, [self.numbers[vote.id] for vote in votes], decision.open_seats - seats
+        )
 
     def _missed_quorum(self) -> Iterator[Block]:
         """Says so if the meeting never had a quorum. Each vote and each declaration states its own."""

@@ -137,7 +137,7 @@ class MinutesSheet(VoteWriter):
         item = declared.get(position.decision.rounds[0].election)
         if item and statement.key == "decision.unopposed":
             statement = replace(statement, key="minutes.declared")
-        lines = [worded(self.words, statement)]
+        lines = [worded(self.words, *self.with_by_elections([statement], position.decision))]
         if item and item.presence and item.presence.has_quorum is False:
             lines.append(self.words("minutes.inquorate.declaration"))
         return "\n".join(lines)

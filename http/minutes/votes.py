@@ -22,6 +22,7 @@ from ...reports.wording import lines_of, worded
 from ...voting.anonymity import Exposure
 from ...voting.definitions.moment import from_time, zone_of
 from ...voting.scheme import is_named_vote
+from ...voting.seating.decision_types import Decision
 from ..views.corrections import CorrectionView
 from .counts import own_count, round_number, seating_recount, seating_report
 from .people import exclusion_table
@@ -185,7 +186,13 @@ class VoteWriter:
             return [self.words("minutes.vote.cancelled" if vote.results.status == "cancelled" else "minutes.uncounted")]
         if self._is_told_once(vote, number):
             statements = [statement for statement in statements if not is_explanation(statement)]
+        if vote.results.decision and not vote.results.annulled:
+            statements = self.with_by_elections(statements, vote.results.decision_of(number))
         return lines_of(self.words, statements)
+
+    def with_by_elections(self, statements: list[ResultStatement], decision: Decision) -> list[ResultStatement]:
+        """Brings the statements about a decision's open seats up to date. Only a meeting has by-elections."""
+        return statements
 
     def _is_told_once(self, vote: VoteRecord, number: int) -> bool:
         """Tells whether the list of decisions alone has the verdict, and the count alone explains it.
@@ -241,7 +248,9 @@ class VoteWriter:
         decision = vote.results.decision_of(number)
         if vote.results.annulled or count.round == len(decision.rounds):
             yield TextBlock(self.verdict(vote, number)[0], "decision")
-            yield from paragraph(worded(self.words, *self._reasons(vote, number, count)))
+            yield from paragraph(
+                worded(self.words, *self.with_by_elections(self._reasons(vote, number, count), decision))
+            )
         else:
             yield TextBlock(worded(self.words, interim_statement(count, decision)))
 

@@ -13,6 +13,7 @@ from ...voting.meetings.agenda import MAX_ITEMS
 from ..actions.agenda import put_next
 from ..actions.amending import Version
 from ..actions.attending import adjourn_meeting, resume_meeting
+from ..actions.by_elections import VacancyLink, add_by_election
 from ..actions.calls import announce_new_positions
 from ..actions.meeting_copy import copy_meeting
 from ..actions.meetings import (
@@ -29,6 +30,7 @@ from ..actions.open_business import open_business_view
 from ..actions.phones import note_phone
 from ..plumbing.describe import MEETING, route
 from ..plumbing.parse import B64, Input, Nothing, doc
+from ..plumbing.problems import Refused
 from ..services import Routes
 from ..views.drafts import with_warnings
 from ..views.elections import ElectionView
@@ -61,6 +63,9 @@ class NewVote(VoteBody, frozen=True, forbid_unknown_fields=True):
     """A vote for the agenda."""
 
     amends: Annotated[B64 | None, doc("The id of a motion on the agenda, if this is an amendment to it.")] = None
+    fills: Annotated[
+        VacancyLink | None, doc("Makes it a by-election, so that the minutes no longer call those seats open.")
+    ] = None
     inherits: Annotated[
         bool | None,
         doc(
@@ -201,7 +206,7 @@ class Meetings(Routes):
     @route(
         f"POST {MEETING}/votes",
         "organiser",
-        "BadDefinition AgendaFull MeetingEnded UnknownItem DraftChanged",
+        "BadDefinition AgendaFull MeetingEnded UnknownItem DraftChanged BadAgenda",
         status=201,
         appends=True,
         long_body=True,
@@ -213,7 +218,11 @@ class Meetings(Routes):
         It is a draft. Amend it, drop it, open it and close it at `/api/elections/{id}`: `PATCH`, `cancel`, `open` and
         `close`. Its roll is made when it opens, of those who are present.
         """
-        if body.amends:
+        if body.amends and body.fills:
+            raise Refused("BadRequest", "a vote either amends a motion or fills a seat")
+        if body.fills:
+            vote = await add_by_election(self._services, req, user, election, body.draft, body.fills)
+        elif body.amends:
             vote = await add_amendment(
                 self._services, req, user, election, body.draft, motion=bytes(body.amends), inherits=body.inherits
             )

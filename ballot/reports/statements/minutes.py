@@ -1,6 +1,6 @@
 """What only the minutes state, because they tell each round and count by itself. No page does, so there is no port."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from decimal import Decimal
 
 from msgspec.structs import replace
@@ -16,6 +16,7 @@ from .model import Phrase, ResultStatement, listed, phrase, state
 from .names import for_subject
 
 SEAT_RULES = ("limit", "reserved", "other_office")
+OPEN_SEATS = ("charts.seat.open", "charts.seats.open", "decision.no_candidate")
 OUTCOMES = (
     "charts.lists.",
     "decision.accepted",
@@ -30,6 +31,22 @@ OUTCOMES = (
 def is_explanation(statement: ResultStatement) -> bool:
     """Tells whether a statement only says how the decision came about."""
     return (statement.role, statement.topic) == ("reason", "decision") and not statement.key.startswith(OUTCOMES)
+
+
+def referring_to_by_elections(
+    statements: Sequence[ResultStatement], numbers: Sequence[str], open_seats: int
+) -> list[ResultStatement]:
+    """Replaces what is said of open seats by the `numbers` of their by-elections, and the seats that these left out."""
+    reference = [phrase("minutes.by_election", numbers=listed(numbers))]
+    reference += [phrase("charts.seats.open", count=open_seats)] if open_seats > 0 else []
+    reworded = []
+    for statement in statements:
+        sentences = [Phrase(statement.key, statement.values), *statement.more]
+        sentences = [sentence for sentence in sentences if not sentence.key.startswith(OPEN_SEATS)]
+        sentences += reference if statement.role == "verdict" else []
+        if sentences:
+            reworded.append(replace(statement, key=sentences[0].key, values=sentences[0].values, more=sentences[1:]))
+    return reworded
 
 
 def interim_statement(count: DecidingCount, decision: Decision) -> ResultStatement:

@@ -10,7 +10,7 @@ from typing import Literal, NamedTuple
 
 from msgspec import UNSET
 
-from ...ledger.format.base64url import b64
+from ...ledger.format.base64url import b64, unb64
 from ..candidacies.sources import on_ballot
 from ..contests.names import same_key
 from ..counting.conditions import rule_of
@@ -23,6 +23,8 @@ from ..further_rounds.standing import ContestStanding
 from ..life_cycle import CANCELLED, DRAFT, FROZEN, OPEN, SCHEDULED, TALLIED, UNCOUNTED, Status
 from ..seating.decision_types import Decision, RoundLink
 from ..seating.unopposed import UnopposedResult
+from ..vote_links import Lineage
+from .by_elections import by_elections, seats_offered
 
 BusinessKind = Literal["close", "count", "ruling", "further_round", "repeat", "vote", "reword", "declare", "discuss"]
 WarningCode = Literal[
@@ -320,13 +322,20 @@ class _Meeting:
         keys = set(map(same_key, names))
         return list(dict.fromkeys(vote for vote, others in hopefuls if not keys.isdisjoint(map(same_key, others))))
 
+    def _without_by_elections(self, seats: int, decision: Decision) -> int:
+        """Returns how many of these open seats no by-election has taken over."""
+        ids = by_elections(decision, Lineage(list(map(unb64, self._votes)))) if seats else []
+        for draft in (vote.draft for vote in self._live if vote.id in ids):
+            seats -= seats_offered(draft.questions, draft.unopposed or (), draft.vacancies or ())
+        return max(seats, 0)
+
     def vacancies(self) -> Iterator[VacantSeats]:
         for contest in self._contests:
-            if seats := contest.vacant_seats:
+            if seats := self._without_by_elections(contest.vacant_seats, contest.decision):
                 yield VacantSeats(contest.item, contest.link.election, contest.link.question, seats)
         for vote in self._live:
             for position in vote.unopposed if vote.status is TALLIED or vote.draft.needs_no_vote else ():
-                if seats := position.decision.open_seats:
+                if seats := self._without_by_elections(position.decision.open_seats, position.decision):
                     yield VacantSeats(vote.id, vote.id, position.decision.rounds[0].question, seats)
 
 

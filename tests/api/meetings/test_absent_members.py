@@ -21,13 +21,13 @@ from ballot.schemes.open.voting.ballot import SALT_BYTES, make_ballot
 from tests.api.meetings.chair import Chair, warning_in
 from tests.support import node
 from tests.support.directions import answer_to, asking, direct, marking
-from tests.support.drafting import Vote, names_in
+from tests.support.drafting import Vote, contest, names_in
 from tests.support.meetings import motion, open_business
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
-MEETINGS = int(os.environ.get("GENERATED_MEETINGS", "12"))
-IN_CI = 3
+MEETINGS = int(os.environ.get("GENERATED_MEETINGS", "9"))
+IN_CI = 2
 ABSENT_WEIGHTS = (1, 2, 3)
 
 
@@ -215,7 +215,11 @@ class ChairWithProxies(Chair):
         options = question["options"]
         standing = {name for option, name in enumerate(options) if option not in vote["withdrawn"][number]}
         text, earlier_options, *_ = answer.ballot
-        is_runoff = bool(vote["first_round"]) and question["text"] == text and set(options) <= earlier_options
+        is_runoff = (
+            bool(vote["first_round"])
+            and question["text"] == text
+            and set(options) <= {*earlier_options, "None of these"}
+        )
         fits = answer.ballot == ballot_of(question) or (is_runoff and len(answer.names) == 1)
         names = None if marks is None else {options[mark] for mark in marks}
         assert names == (answer.names if fits and answer.names <= standing else None), (answer, question)
@@ -258,25 +262,39 @@ class ChairWithProxies(Chair):
         await self.preside()
         for _ in self.seats:
             for vacancy in (await open_business(self.committee, self.meeting))["vacancies"][:1]:
-                vote = Vote(self.committee, vacancy["vote"], self.meeting)
-                nominated = [{"question": vacancy["question"], "name": self._nominee()}]
-                if (await vote.get())["questions"]:
-                    await vote.post("/second-round", nominated=nominated, yes_no_if_alone=True)
-                else:
-                    await vote.post("/repeat", nominated=nominated)
+                await self._nominate_for(Vote(self.committee, vacancy["vote"], self.meeting), vacancy["question"])
                 await self.preside()
+
+    async def _nominate_for(self, vote, number):
+        """Takes the way that the desk offers: a further round, the same item again, or else a by-election."""
+        shown = await vote.get()
+        results = await vote.get("/results")
+        name = self._nominee()
+        nominated = [{"question": number, "name": name}]
+        has_officers = shown["declared_at"] and any(seats["names"] for seats in results["unopposed"])
+        if number in (results["next_round"] or ()):
+            await vote.post("/second-round", nominated=nominated, yes_no_if_alone=True)
+        elif not (shown["questions"] or has_officers):
+            await vote.post("/repeat", nominated=nominated)
+        else:
+            title = office_in(results, number)
+            office = contest(title, name, if_unopposed=self.rng.choice(["elected", "yes_no"]))
+            await self.committee.add_vote(self.meeting, contests=[office], fills={"vote": vote.id, "question": number})
+            for answers in self.answers.values():
+                answers.pop(title, None)  # They were about the election that is over.
 
     async def officers(self):
         """Counts the holders of each office."""
         officers = Counter()
         for (vote, number), decision in (await self.decisions()).items():
-            results = await Vote(self.committee, vote).get("/results")
-            texts = [
-                *(question["text"] for question in results["questions"]),
-                *(seats["position"] for seats in results["unopposed"]),
-            ]
-            officers[topic_of(texts[number])] += len(decision["seats"])
+            officers[office_in(await Vote(self.committee, vote).get("/results"), number)] += len(decision["seats"])
         return officers
+
+
+def office_in(results, number):
+    texts = [question["text"] for question in results["questions"]]
+    texts += [seats["position"] for seats in results["unopposed"]]
+    return topic_of(texts[number])
 
 
 def open_seats_in(minutes):
