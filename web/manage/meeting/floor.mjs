@@ -106,6 +106,6 @@ export class Floor extends Component {
       this.steps.business.choose(vote.id);
       await putFirst(desk, [vote]);
     });
-    if (!desk.problem) document.querySelector(".now .main")?.scrollIntoView({ block: "center" });
+    if (!desk.problem) document.querySelector(".now > footer .main")?.scrollIntoView({ block: "center" });
   }
 }

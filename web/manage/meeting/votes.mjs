@@ -17,7 +17,7 @@ import { address } from "../route.mjs";
 
 export const unopened = ({ votes }) => votes.filter(({ status }) => ["draft", "frozen"].includes(status));
 
-/** Without those that need no vote. */
+/** Without those that need no vote. @returns {import("#api").Schemas["ElectionView"][]} */
 export const waiting = (meeting) => unopened(meeting).filter((vote) => !isAllUnopposed(vote));
 
 export const held = ({ votes }) => votes.filter(({ eid }) => eid);

@@ -105,7 +105,7 @@ export class WaitingVote {
     const { action, reason } = withoutRivals(steps, this.#review?.findingsFor(vote));
     return {
       tag,
-      body: [body, this.#review?.effects(vote)],
+      body: [...body, this.#review?.effects(vote)],
       warnings: [restoreWarning(vote), undone, oldWording, reason, this.#warnings(vote, entries), withoutPhone],
       tools: desk.isObserver ? nothing : [tools, slips, this.#withdrawal(vote)],
       buttons: [this.#buttons(vote, entries), action],
