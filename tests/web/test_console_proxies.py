@@ -155,7 +155,7 @@ async def test_the_code_file_signs_a_paper_form_for_the_present_wording(town, co
         await page.set_input_files("#code-file", {"name": "codes.json", "mimeType": "", "buffer": file})
         await page.fill("#passphrase", PASSPHRASE)
         await page.click("#prompt button.main")
-        await says(page, "its answers are not saved, because a motion has just changed")
+        await says(page, "its answers are not saved, because an item has just changed")
         await answer(page, "form", FEES, "No")
         await press(page, "Record")
         await says(page, "The proxy is recorded, with its instructions.")

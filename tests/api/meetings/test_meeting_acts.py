@@ -15,6 +15,7 @@ from tests.support import node
 from tests.support.coded import Coded
 from tests.support.drafting import WEIGHTS, Vote, contest, refused
 from tests.support.meetings import MOTION, count_hands
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
@@ -163,3 +164,10 @@ async def test_during_an_upgrade_no_item_is_dropped_that_would_still_elect(commi
         assert ((await ruled.get())["status"], await officers(untouched)) == ("draft", [])
         await Vote(committee, meeting).post("/cancel")
     assert (await ruled.get())["status"] == "cancelled"
+
+
+async def test_the_invitation_names_unopposed_candidates(town, committee):
+    meeting = await committee.plan_meeting()
+    await committee.add_vote(meeting, contests=[AUDITORS])
+    await town.organiser.mail(unb64(meeting), "invitation")
+    await until(lambda: any("Ada, Bo" in str(letter) for letter in town.letters(to=committee.voters[0].email)))

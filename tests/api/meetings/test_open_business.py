@@ -313,3 +313,14 @@ async def test_an_item_is_done_once_it_has_notes_from_the_meeting(committee):
     await committee.begin(meeting)
     await committee.ask("PUT", f"/meetings/{meeting}/items/{other_business}/notes", {"text": "Bo thanks the board."})
     assert [entry["item"] for entry in (await open_business(committee, meeting))["entries"]] == [report]
+
+
+@pytest.mark.parametrize("inherits", [False, True])
+async def test_an_amendment_warns_if_its_motion_excludes_others(committee, inherits):
+    meeting = await committee.meeting()
+    main = await committee.add_vote(meeting, questions=[MOTION])
+    await committee.add_vote(meeting, questions=[motion("More pay")], amends=main.id, inherits=inherits)
+    member, *_ = await main.voter_ids()
+    await committee.ask("PUT", f"/elections/{main.id}/exclusions/{member}", {"reason": "It is his contract."})
+    entry, _ = (await open_business(committee, meeting))["entries"]
+    assert entry["warnings"] == ([] if inherits else [{"code": "exclusions_differ", "vote": main.id, "members": 1}])

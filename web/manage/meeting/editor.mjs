@@ -6,6 +6,7 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { checkbox } from "../choices.mjs";
 import { newMotion, usualAnswers } from "../contests/contest.mjs";
 import { Screen as ContestList } from "../contests/list.mjs";
 import { tidyContest } from "../contests/tidy.mjs";
@@ -19,7 +20,9 @@ import { isAboutMotions, ownNaming } from "./votes.mjs";
  * @import { Schemas } from "#api"
  * @import { Contest } from "../contests/contest.mjs"
  * @import { Desk } from "../desk.mjs"
- * @typedef {{id?: string, draft?: any, base?: any, isFromDesk?: boolean}} TypedVote A new vote has no `id`.
+ * @import { Vacancy } from "./business.mjs"
+ * @typedef {{id?: string, draft?: any, base?: any, isFromDesk?: boolean, vacancies?: Vacancy[], fills?: Vacancy}} TypedVote
+ *   A new vote has no `id`. A by-election `fills` one of the meeting's `vacancies`.
  */
 
 /** @param {{id: string}} meeting */
@@ -85,7 +88,21 @@ export class Editor extends ContestList {
 
   /** @override */
   form() {
-    return html`${super.form()}${this.#edit?.view(() => this.save()) ?? nothing}`;
+    return html`${this.#vacancyChoice()}${super.form()}${this.#edit?.view(() => this.save()) ?? nothing}`;
+  }
+
+  #vacancyChoice() {
+    const { vacancies = [], fills } = this.vote;
+    return vacancies.map((vacancy) => {
+      const { vote, question, title, seats: count } = vacancy;
+      /** @param {boolean} isTicked */
+      const onChange = (isTicked) => {
+        this.vote.fills = isTicked ? vacancy : undefined;
+        this.typed();
+      };
+      const isChosen = fills?.vote === vote && fills.question === question;
+      return checkbox(`fills-${vote}-${question}`, t("desk.vacant.fills", { title, count }), isChosen, onChange);
+    });
   }
 
   /** @override */
@@ -118,7 +135,9 @@ export class Editor extends ContestList {
     if (saved?.length && edit?.election.title === titleOf(saved[0])) draft.title = titleOf(draft.contests[0]);
     let added;
     const add = async () => {
+      const { fills } = this.vote;
       const fields = {
+        fills: fills && { vote: fills.vote, question: fills.question },
         contests: draft.contests.map(tidyContest),
         one_office: draft.one_office,
         ...ownNaming(desk, draft),

@@ -28,6 +28,8 @@ export class Exclusions extends Component {
   #all = [];
   /** @type {Schemas["ProxyView"][]} */
   #proxies = [];
+  /** @type {Schemas["MemberView"] | undefined} */
+  #namedHolder;
   /** Read when a form is opened. @type {Schemas["VoterView"][]} */
   #roll = [];
   /** By vote. @type {Record<string, Entry>} */
@@ -69,7 +71,7 @@ export class Exclusions extends Component {
         : t("agenda.excluded.giver", { name: this.#name(member), holder: this.#name(holder) }),
     );
     return html`${excluded.length ? this.#notice(vote) : nothing}
-      ${lost.length ? notice({ kind: "warn", text: lost.join(" ") }) : nothing}`;
+      ${lost.length ? notice({ kind: "warn", text: lost.join(" ") }) : nothing} ${this.#namedHolderWarning(excluded)}`;
   }
 
   /** Lists, by holder, the proxies of absent members who are not excluded themselves. @param {string[]} holders @param {string[]} excluded */
@@ -86,6 +88,14 @@ export class Exclusions extends Component {
       t("agenda.exclude.holder", { holder: this.#name(proxies[0].holder), count: proxies.length }),
     );
     return sentences.length ? notice({ kind: "warn", text: sentences.join(" ") }) : nothing;
+  }
+
+  /** Warns while there is still time to name another holder. @param {string[]} excluded */
+  #namedHolderWarning(excluded) {
+    const holder = this.#namedHolder;
+    if (!holder || !excluded.includes(holder.id) || this.desk.meeting?.state !== "planned") return nothing;
+    const title = t("proxies.named_holder.excluding", { name: this.#name(holder) });
+    return notice({ kind: "warn", title, text: t("proxies.named_holder.excluded.text") });
   }
 
   /** @param {{id: string}} member */
@@ -150,7 +160,7 @@ export class Exclusions extends Component {
     const content = html`${list.searchField(t("agenda.exclude.who"), t("agenda.exclude.who.hint"))}
       ${list.rows(this.#roll, row, (member) => chosen.includes(member))}
       ${chosen.length && list.query ? html`<p>${t("agenda.sign.excluded")} ${asWritten(chosen.map(nameOf).join(", "))}</p>` : nothing}
-      ${this.#holdersWarning(vote, ticked)}
+      ${this.#holdersWarning(vote, ticked)} ${this.#namedHolderWarning(ticked)}
       ${this.#hasOpenedAmendment(vote) ? notice({ kind: "warn", text: t("agenda.exclude.late") }) : nothing}
       ${form.field("reason", { label: t("agenda.exclude.why"), hint: t("agenda.exclude.why.hint"), maxlength: 1000 })}
       ${desk.meeting?.quorum ? html`<p>${t("agenda.exclude.quorum")}</p>` : nothing}
@@ -190,6 +200,8 @@ export class Exclusions extends Component {
   }
 
   async #readProxies() {
-    this.#proxies = (await readProxies(this.desk))?.proxies ?? [];
+    const list = await readProxies(this.desk);
+    this.#proxies = list?.proxies ?? [];
+    this.#namedHolder = list?.named_holder?.member;
   }
 }

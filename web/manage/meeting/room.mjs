@@ -50,7 +50,7 @@ export class Screen extends Component {
   focus = new Focus(this.steps, this.members, {
     amend: (vote) => this.#edit({ id: vote.id }),
     move: (motion) => this.floor.open(motion.id),
-    elect: () => this.#edit(newVote(this.desk.meeting, [newElection()])),
+    elect: (vacancy) => this.#addElection(vacancy),
   });
   obstacles = new Obstacles(this.desk);
   floor = new Floor(this.steps);
@@ -151,6 +151,13 @@ export class Screen extends Component {
     document.getElementById("amending")?.focus();
   }
 
+  /** Opens the editor for an election from the floor. @param {import("./business.mjs").Vacancy} [fills] */
+  #addElection(fills) {
+    const { business } = this;
+    const vacancies = business.vacancies.filter(({ vote }) => business.isFixed(vote));
+    return this.#edit({ ...newVote(this.desk.meeting, [newElection(fills?.title)]), vacancies, fills });
+  }
+
   async #editorFor(typed) {
     const { desk } = this;
     const editor = new Editor(desk, typed, async (added) => {
@@ -225,7 +232,7 @@ export class Screen extends Component {
   #menu(mayAdd) {
     const { desk, tellers, addresses } = this;
     const items = [
-      mayAdd && { label: t("chair.floor.election"), onClick: this.focus.editing.elect },
+      mayAdd && { label: t("chair.floor.election"), onClick: () => this.#addElection() },
       (!desk.isObserver || desk.election.proxies) && { label: t("stage.proxies"), href: desk.addressOf("proxies") },
       tellers.dialog.menuItem(tellers.label),
       addresses.menuItem(t("chair.addresses")),

@@ -5,6 +5,7 @@ import { asWritten, button, notice } from "../../../ui/components.mjs";
 import { icon } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
+import { proxyWarning } from "./proxy-warnings.mjs";
 
 /** @import { Steps } from "./steps.mjs" */
 
@@ -14,7 +15,8 @@ function line(steps, id, state, fate) {
   if (!item) return nothing;
   return html`<li>
     <div><strong>${item.number ? `${item.number}. ` : nothing}${asWritten(item.title)}</strong>
-      <p class="soft">${state}</p><p class="fate">${icon("warning")}${fate}</p></div>
+      <p class="soft">${state}</p><p class="fate">${icon("warning")}${fate}</p>
+      ${proxyWarning(steps.business.entriesOf(id), "members_answered")}</div>
     ${button(t("desk.ending.go"), { onClick: () => steps.goTo(id) })}
   </li>`;
 }

@@ -23,9 +23,10 @@ import { HeldVote } from "./held-vote.mjs";
 import { OpenVote } from "./open-vote.mjs";
 import { WaitingVote } from "./waiting-vote.mjs";
 import { obstaclesIn } from "./warnings.mjs";
+import { answeredWarning } from "./without-rivals.mjs";
 
 /**
- * @import { Vote } from "../business.mjs"
+ * @import { Vacancy, Vote } from "../business.mjs"
  * @import { Item } from "../items.mjs"
  * @import { Card } from "./card.mjs"
  * @typedef {Omit<Card, "title" | "labels">} Content
@@ -37,7 +38,7 @@ export class Focus {
 
   /**
    * @param {import("./steps.mjs").Steps} steps @param {import("../members.mjs").Members} members
-   * @param {{amend: (vote: Vote) => unknown, move: (motion: Vote) => unknown, elect: () => unknown}} editing
+   * @param {{amend: (vote: Vote) => unknown, move: (motion: Vote) => unknown, elect: (vacancy?: Vacancy) => unknown}} editing
    *   These open the editor, or the form for an amendment.
    */
   constructor(steps, members, editing) {
@@ -151,14 +152,14 @@ export class Focus {
     const ruling = results ? rulings.link(results, vote) : nothing;
     const status = results ? rulings.status(results) : nothing;
     const isDue = business.entriesOf(vote.id).length > 0;
-    const isFixed = Boolean(vote.declared_at || results?.rulings?.length);
+    const isFixed = business.isFixed(vote.id);
     const nominating = results && isFixed ? this.#nominations?.view(vote, results) : nothing;
     if (vote.declared_at) {
       const tag = { text: t("desk.tag.declared"), kind: /** @type {const} */ ("good") };
       return {
         tag,
         body,
-        warnings: status,
+        warnings: [status, results && nominating === nothing ? this.held.vacancies(vote, results) : nothing],
         tools: [ruling, this.#dropLink(vote)],
         buttons: [steps.onward(vote.id), nominating],
       };
@@ -178,6 +179,7 @@ export class Focus {
       warnings: [
         status,
         obstacles,
+        answeredWarning(steps, vote),
         steps.runningNotice(),
         lacksQuorum ? notice({ kind: "warn", text: t("desk.declare.inquorate") }) : nothing,
       ],

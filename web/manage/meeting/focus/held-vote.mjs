@@ -85,7 +85,7 @@ export class HeldVote {
     return {
       tag: isOpen ? { text: t("desk.tag.open"), kind: "warn" } : { text: t("status.tallied"), kind: "good" },
       body: html`<div class=${isOwnTitle ? "own-title" : ""}>${verdictsView(results)}</div>`,
-      warnings: [rulings.status(results), this.#vacancies(vote, results), choices],
+      warnings: [rulings.status(results), this.vacancies(vote, results), choices],
       tools: [ruling, withdrawal, annul, figures],
       buttons,
     };
@@ -144,16 +144,15 @@ export class HeldVote {
   }
 
   /** States the seats that only new candidates can fill. @param {Vote} vote @param {Results} results */
-  #vacancies(vote, results) {
+  vacancies(vote, results) {
     const { desk } = this;
     const nominate = desk.updating(() => this.#nominating.add(vote.id));
     const isOffered = !(desk.isObserver || this.business.runningVote || this.#isNominating(vote));
-    return this.business.vacanciesOf(vote.id).map(({ question, seats }) => {
-      const title =
-        results.questions[question]?.text ?? results.unopposed?.[question - results.questions.length].position;
+    return this.business.vacanciesOf(vote.id).map((vacancy) => {
+      const { question, seats, title } = vacancy;
       const text = t("desk.vacant", { count: seats, title });
       // A seat that no further round can fill needs an election of its own.
-      const onClick = results.next_round?.includes(question) ? nominate : this.focus.editing.elect;
+      const onClick = results.next_round?.includes(question) ? nominate : () => this.focus.editing.elect(vacancy);
       const isByLists = traitsOf(results.questions[question]?.method).hasLists;
       const label = t(isByLists ? "desk.vacant.elect" : "desk.vacant.nominate");
       const offer = isOffered ? linkButton(label, onClick) : nothing;

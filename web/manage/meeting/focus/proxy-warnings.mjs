@@ -13,10 +13,15 @@ import { warningsOf } from "./warnings.mjs";
  * @import { Entry } from "../business.mjs"
  */
 
-/** Words a warning that counts members. @param {Entry[]} entries @param {"directed_uncast" | "holder_absent" | "holder_excluded"} code */
-export function proxyWarning(entries, code) {
+/**
+ * Words a warning that counts members.
+ * @param {Entry[]} entries @param {"directed_uncast" | "holder_absent" | "holder_excluded" | "members_answered"} code
+ * @param {unknown} [link]
+ */
+export function proxyWarning(entries, code, link = nothing) {
   const count = warningsOf(entries, code)[0]?.members;
-  return count ? notice({ kind: "warn", title: t(`desk.${code}`, { count }), text: t(`desk.${code}.text`) }) : nothing;
+  const text = html`${t(`desk.${code}.text`)} ${link}`;
+  return count ? notice({ kind: "warn", title: t(`desk.${code}`, { count }), text }) : nothing;
 }
 
 /** @param {Desk} desk @param {ProxyList | null} list */

@@ -49,9 +49,9 @@ export function openOfficeNotices(steps, entries) {
   });
 }
 
-/** Names each vote with which a motion or an amendment would be out of order, and leads to it. @param {Steps} steps @param {Entry[]} entries */
+/** Names each vote with which a motion or an amendment is out of step, and leads to it. @param {Steps} steps @param {Entry[]} entries */
 export function orderNotices(steps, entries) {
-  return ["amendment_waiting", "motion_held"].flatMap((code) =>
+  return ["amendment_waiting", "motion_held", "exclusions_differ"].flatMap((code) =>
     warningsOf(entries, code).map(({ vote }) => {
       const other = steps.business.item(vote);
       if (!other) return nothing;

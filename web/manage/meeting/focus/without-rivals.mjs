@@ -1,16 +1,18 @@
 // @ts-check
 // Chooses between a Yes/No vote and no vote for candidates who have no rivals.
 
+import { api } from "../../../ui/api.mjs";
 import { notice } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
-import { html } from "../../../ui/page.mjs";
+import { html, nothing } from "../../../ui/page.mjs";
 import { Stopped } from "../../codes/prompt.mjs";
 import { facesYesOrNo } from "../../contests/checks.mjs";
+import { Edit } from "../../draft/edit.mjs";
+import { proxyWarning } from "./proxy-warnings.mjs";
 
 /**
  * @import { Contest } from "../../contests/contest.mjs"
- * @import { Edit } from "../../draft/edit.mjs"
  * @import { Review } from "../../review/rule-effects.mjs"
  * @import { Steps } from "./steps.mjs"
  */
@@ -45,6 +47,20 @@ async function electWithoutVote(edit, contests) {
   throw new Stopped(t("desk.no_vote.refused"));
 }
 
+/** Warns that members have answered an item that is to have no vote, and offers one. @param {Steps} steps @param {{id: string}} item */
+export function answeredWarning({ business, controls, desk }, { id }) {
+  const putToVote = async () => {
+    const edit = new Edit(await api.get(`/api/elections/${id}`));
+    await saveRule(edit, edit.draft.contests, "yes_no");
+  };
+  const link = linkButton(t("desk.no_vote.yes_no"), () => controls.run(putToVote));
+  return proxyWarning(
+    business.entriesOf(id),
+    "members_answered",
+    desk.isObserver || business.isFixed(id) ? nothing : link,
+  );
+}
+
 /**
  * Draws the button that does without the vote, or the reason why the vote is needed.
  * @param {Steps} steps @param {{edit: Edit, review: Review} | null | undefined} findings
@@ -75,5 +91,6 @@ export function withoutRivals({ business, controls }, findings) {
     business.choose(vote);
     return electWithoutVote(edit, contests);
   };
-  return { action: controls.button(t("desk.no_vote"), elect) };
+  const reason = proxyWarning(business.entriesOf(vote), "members_answered");
+  return { action: controls.button(t("desk.no_vote"), elect), reason };
 }
