@@ -16,7 +16,12 @@ STEPS = {
     "declare": "declare the unopposed elected",
     "discuss": "discuss",
 }
-WARNINGS = {"no_quorum": "the quorum is missing", "lot": "a tie is decided by lot"}
+WARNINGS = {
+    "no_quorum": "the quorum is missing",
+    "lot": "a tie is decided by lot",
+    "members_answered": "absent members have answered, which counts only in a vote",
+    "exclusions_differ": "it does not exclude the same members as its motion",
+}
 
 
 def open_business_lines(meeting: Fields, business: Fields) -> Iterator[str]:

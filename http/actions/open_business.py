@@ -50,7 +50,10 @@ async def open_business_view(services: Services, user: bytes, election: bytes) -
     ]
     business = await services.ask(_derive, services, meeting, rows, votes)
     entries = [entry for entry in business.entries if not meeting.is_over or entry.kind in POSSIBLE_AFTER_END]
-    vacancies = [VacancyView(_id(item), _id(vote), *numbers) for item, vote, *numbers in business.vacancies]
+    vacancies = [
+        VacancyView(_id(item), _id(vote), question, seats, title)
+        for item, vote, question, seats, title in business.vacancies
+    ]
     return OpenBusinessView([_entry_view(entry, obstacles) for entry in entries], vacancies)
 
 

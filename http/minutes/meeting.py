@@ -21,8 +21,10 @@ from ...reports.document import (
     paragraph,
 )
 from ...reports.numbering import NumberedItem
+from ...reports.statements.decision import ruling_statement
 from ...reports.statements.minutes import referring_to_by_elections
 from ...reports.statements.model import ResultStatement
+from ...reports.wording import worded
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.definitions.question import Question
@@ -260,6 +262,9 @@ class MeetingSheet(MinutesSheet):
             yield TextBlock(self.words("minutes.amends", number=number))
         for attempt in self._business.attempts(name):
             yield from note(self._meeting.notes.get(attempt, ""))
+            for ruling in self._meeting.departures.get(attempt, ()):
+                text = worded(self.words, ruling_statement(ruling))
+                yield TextBlock(self.words("minutes.ruling", time=self.clock(ruling.at), text=text))
             if attempt != name and (vote := self._held.get(attempt)):
                 reason = vote.results.annulled or ""
                 is_restored = vote.election.after_restore == "cancelled"

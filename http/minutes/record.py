@@ -15,11 +15,13 @@ from ...projections.meetings import agenda, meetings
 from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.past_presence import presence_at_declarations
 from ...projections.results import decisions
+from ...projections.results.decisions import rulings_of
 from ...projections.roll import franchises, paper
 from ...projections.roll.erased import has_erasures, roll_erased_us
 from ...projections.roll.replacements import newest_ids
 from ...reports.decisions import departed
 from ...reports.document import MemberCell
+from ...reports.record import RulingView, ruling_view
 from ...voting.counting.heads import is_by_heads
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.meetings.agenda import NO_AGENDA, Agenda, AgendaItem
@@ -27,6 +29,7 @@ from ...voting.meetings.open_business import BusinessEntry
 from ...voting.meetings.presence import Presence
 from ...voting.remarks import NO_REMARKS, Remarks
 from ...voting.seating.decision import Decision
+from ...voting.seating.decision_types import DEPARTURES
 from ...voting.vote_links import Lineage
 from ...voting.weight import Weight
 from ..actions.open_business import open_business_of
@@ -83,7 +86,8 @@ class MeetingRecord:
 
     `weights` has each member's weight in every vote that they were entitled to, and under "" that on the list.
     `names` has those of the members who came, by their email addresses. `newest` has corrected members' ids.
-    `left_open` is the business that was still due when the meeting ended.
+    `left_open` is the business that was still due when the meeting ended. `departures` are those from unopposed items
+    that then started again with new candidates.
     """
 
     view: MeetingView
@@ -104,6 +108,7 @@ class MeetingRecord:
     total_attendance: Presence | None = None
     left_open: Sequence[BusinessEntry] = ()
     is_list_erased: bool = False
+    departures: Mapping[str, Sequence[RulingView]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -209,6 +214,8 @@ async def _meeting(services: Services, req: Request, user: bytes, election: byte
     if view.ended_at:
         meeting = replace(meeting, left_open=(await services.ask(open_business_of, services, stored)).entries)
     shown = {vote.id: vote for vote in view.votes}
+    restarted = [bytes(vote.id) for vote in view.votes if not vote.eid and lineage.later_attempts(bytes(vote.id))]
+    meeting = replace(meeting, departures={b64(item): await _departures(services, item) for item in restarted})
     votes = [
         VoteRecord(shown[held.id], held.results, held.by_proxy, held.presence, represented=held.represented)
         for held in minutes.held
@@ -229,6 +236,11 @@ async def _meeting(services: Services, req: Request, user: bytes, election: byte
         votes = await _with_exclusions_and_holders(services, user, election, votes)
         meeting = await _with_attendance(services, user, meeting)
     return MinutesRecord(view.member_list, votes, meeting, finished_at=view.ended_at)
+
+
+async def _departures(services: Services, item: bytes) -> list[RulingView]:
+    rulings = [ruling_view(ruling, b64) for ruling in await services.ask(rulings_of, item)]
+    return [ruling for ruling in rulings if ruling.kind in DEPARTURES and not ruling.taken_back]
 
 
 def _encoded(ids: Mapping[bytes, bytes]) -> dict[str, str]:

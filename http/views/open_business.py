@@ -62,6 +62,7 @@ class VacancyView(msgspec.Struct, frozen=True):
     vote: Annotated[B64, doc("The id of the vote that left them open.")]
     question: Annotated[int, doc("Its number, from 0. Unopposed positions are numbered after the questions.")]
     seats: Annotated[int, doc("How many they are.")]
+    title: Annotated[str, doc("The name of the office or body.")]
 
 
 class OpenBusinessView(msgspec.Struct, frozen=True):

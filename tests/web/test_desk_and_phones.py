@@ -152,18 +152,18 @@ async def an_election_and_a_name_come_from_the_floor(page):
         await page.fill(f"#option-0-{number}", name)
     await page.click("main form button.main")
     await page.wait_for_selector(".now h2:has-text('Who shall audit?')")
-    await page.click("text=Add a candidate, or amend")
-    await expect(page.get_by_role("heading", name="Amend: Who shall audit?")).to_be_focused()
+    await page.click("text=Add a candidate, or edit")
+    await expect(page.get_by_role("heading", name="Edit: Who shall audit?")).to_be_focused()
     await page.fill("#option-0-1", "Cy")
     await page.reload()
     await expect(page.locator("#option-0-1")).to_have_value("Cy")
-    await fits_the_laptop(page, "Save the amendment", "amending")
+    await fits_the_laptop(page, "Save the changes", "amending")
     await page.click("main form button.main")
     await page.wait_for_selector(".now:has-text('Ada · Cy')")
 
 
 async def a_colleague_opens_the_vote_that_is_being_amended(town, chair, page):
-    await page.click("text=Add a candidate, or amend")
+    await page.click("text=Add a candidate, or edit")
     await page.fill("#option-0-1", "Dee")
     [election] = [vote["id"] for vote in (await chair.show())["votes"] if vote["title"] == "Who shall audit?"]
     await town.organiser.open(unb64(election))

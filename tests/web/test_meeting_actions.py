@@ -34,7 +34,7 @@ async def test_an_item_without_a_vote_is_added_amended_and_dropped(console, meet
     async with console.at(f"{meeting.id}/agenda") as sue:
         for opening, title, saving in (
             ("Add an item without a vote", "Report", "Put it on the agenda"),
-            ("Amend: Report", "Accounts", "Save the amendment"),
+            ("Edit: Report", "Accounts", "Save the changes"),
         ):
             await press(sue.page, opening)
             await sue.page.get_by_label("Title").fill(title)
@@ -43,7 +43,7 @@ async def test_an_item_without_a_vote_is_added_amended_and_dropped(console, meet
             assert [item["title"] for item in (await meeting.ask())["agenda"]["items"]] == [title]
         await press(sue.page, "Drop: Accounts")
         await confirm(sue.page, "Drop")
-        await expect(sue.page.get_by_role("button", name="Amend: Accounts")).to_have_count(0)
+        await expect(sue.page.get_by_role("button", name="Edit: Accounts")).to_have_count(0)
     assert "Accounts" not in str(await meeting.ask())
 
 

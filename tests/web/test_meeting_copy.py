@@ -88,7 +88,7 @@ async def test_the_choir_begins_next_year_from_this_one(pages, committee, tmp_pa
         assert await meetings_called(committee, title) == [copy]
         await expect(page.locator("main")).not_to_contain_text("not finished")
         await press(page, "Go on")
-        await page.get_by_role("button", name="Amend").last.click()
+        await page.get_by_role("button", name="Edit").last.click()
         await says(page, "What can people choose?")
         await list_candidates(page, ["Colin", "Priya"])
         await page.click("main button.main")

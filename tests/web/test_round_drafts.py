@@ -102,7 +102,7 @@ async def test_typing_over_a_name_from_another_vote_asks_who_is_meant(town, cons
         await expect(page.locator("#withdrawals")).to_contain_text("The Yes/No vote on Lea cannot change")
         await look(page, "yes-no-withdrawal")
         await page.evaluate("id => location.hash = `${id}/agenda`", meeting)
-        await page.locator(".agenda li", has_text="Clerk").get_by_role("button", name="Amend").first.click()
+        await page.locator(".agenda li", has_text="Clerk").get_by_role("button", name="Edit").first.click()
         await page.fill("#option-0-0", "Noe")
         await expect(page.locator(".doubt-question")).to_contain_text("The same person, or somebody else?")
 

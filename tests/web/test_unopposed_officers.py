@@ -41,10 +41,10 @@ async def test_after_each_change_the_agenda_names_those_who_are_unopposed_now(cl
             assert verdicts == [f"Elected unopposed, without a vote: {name}." for name in names]
 
         for candidates, elected in (([CY], [CY, BO]), ([CY, ADA], [BO]), ([CY, ADA, BO], [])):
-            await press(page, "Amend: Treasurer")
+            await press(page, "Edit: Treasurer")
             await page.get_by_label("Option 1", exact=True).wait_for()
             await list_candidates(page, candidates)
-            await press(page, "Save the amendment")
+            await press(page, "Save the changes")
             await page.wait_for_selector("ol.agenda")
             await assert_elected(*elected)
         await press(page, "Drop: Treasurer")
@@ -56,7 +56,7 @@ async def test_after_each_change_the_agenda_names_those_who_are_unopposed_now(cl
 async def test_with_one_office_each_the_editor_says_when_there_is_a_vote_after_all(club, console):
     meeting = await meeting_with_officers(club.town, one_office=True)
     async with console.at(f"{meeting}/agenda") as sue:
-        await press(sue.page, "Amend: Treasurer")
+        await press(sue.page, "Edit: Treasurer")
         await press(sue.page, "Rules and method")
         await says(sue.page, "also stands for another office, this goes to a vote")
         await look(sue.page, "unopposed-with-one-office")
@@ -121,7 +121,7 @@ async def test_one_office_each_is_described_as_a_meeting_applies_it(club, consol
         await look(page, "one-office-nominations")
         await press(page, "Put the candidates on the ballot")
         await page.get_by_role("link", name="Check the ballot").click()
-        await press(page, "Amend: Chair")
+        await press(page, "Edit: Chair")
         await says(page, "unless they decline the earlier office")
         await expect(page.locator("main")).not_to_contain_text("even if they decline")
         await look(page, "one-office-amend")

@@ -121,6 +121,7 @@ class VacantSeats(NamedTuple):
     vote: str
     question: int
     seats: int
+    title: str
 
 
 @dataclass(frozen=True)
@@ -161,6 +162,13 @@ class _Contest(NamedTuple):
     @property
     def link(self) -> RoundLink:
         return self.decision.rounds[-1]
+
+    @property
+    def title(self) -> str:
+        """Names the office. A Yes/No question is about its candidate, so the item's title is preferred there."""
+        draft = self.latest.draft
+        is_whole_item = len({ids.contest for ids in draft.question_ids or ()}) == 1
+        return draft.title if self.standing.nominee and is_whole_item else self.question.text
 
     @property
     def needs_ruling(self) -> bool:
@@ -332,11 +340,11 @@ class _Meeting:
     def vacancies(self) -> Iterator[VacantSeats]:
         for contest in self._contests:
             if seats := self._without_by_elections(contest.vacant_seats, contest.decision):
-                yield VacantSeats(contest.item, contest.link.election, contest.link.question, seats)
+                yield VacantSeats(contest.item, contest.link.election, contest.link.question, seats, contest.title)
         for vote in self._live:
             for position in vote.unopposed if vote.status is TALLIED or vote.draft.needs_no_vote else ():
                 if seats := self._without_by_elections(position.decision.open_seats, position.decision):
-                    yield VacantSeats(vote.id, vote.id, position.decision.rounds[0].question, seats)
+                    yield VacantSeats(vote.id, vote.id, position.decision.rounds[0].question, seats, position.position)
 
 
 def _warnings(

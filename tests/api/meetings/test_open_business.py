@@ -166,7 +166,10 @@ async def test_a_seat_that_needs_new_candidates_is_stated_as_vacant(committee):
     await hold(board, {"Ada": 7, "Bo": 7})
     for vote, name in ((board, "Bo"), (clerk, "Cy")):
         await vote.post("/rulings", kind="declined", candidates=[name], reason="In the hall.")
-    vacancies = [{"item": vote.id, "vote": vote.id, "question": 0, "seats": 1} for vote in (board, clerk)]
+    vacancies = [
+        {"item": vote.id, "vote": vote.id, "question": 0, "seats": 1, "title": title}
+        for vote, title in ((board, "Board"), (clerk, "Clerk"))
+    ]
     assert await open_business(committee, meeting) == {"entries": [], "vacancies": vacancies}
 
 

@@ -15,7 +15,7 @@ import { hasCandidates, held } from "./votes.mjs";
  * @typedef {OpenBusiness["entries"][number]} Entry
  * @typedef {Schemas["ElectionView"]} Vote
  * @typedef {Schemas["ResultsView"]} Results
- * @typedef {OpenBusiness["vacancies"][number] & {title: string}} Vacancy
+ * @typedef {OpenBusiness["vacancies"][number]} Vacancy
  */
 
 /** Takes the place of an item's id while the chair looks at the end of the meeting. */
@@ -112,18 +112,6 @@ export class Business extends Component {
     return earlier ? this.firstRoundOf(earlier) : id;
   }
 
-  /** Each has the title of its office. @returns {Vacancy[]} */
-  get vacancies() {
-    return this.open.vacancies.map((vacancy) => {
-      const { questions = [], unopposed = [] } = this.results.get(vacancy.vote) ?? {};
-      const vote = this.vote(vacancy.vote);
-      const ids = vote?.question_ids?.[vacancy.question];
-      const office = ids?.nominee ? vote?.contests?.find(({ id }) => id === ids.contest)?.text : undefined;
-      const titles = [...questions.map(({ text }) => text), ...unopposed.map(({ position }) => position)];
-      return { ...vacancy, title: office ?? titles[vacancy.question] ?? "" };
-    });
-  }
-
   /** Whether the item takes no more changes. @param {string} id */
   isFixed(id) {
     const vote = this.vote(id);
@@ -132,7 +120,7 @@ export class Business extends Component {
 
   /** @param {string} id */
   vacanciesOf(id) {
-    return this.vacancies.filter(({ vote }) => vote === id);
+    return this.open.vacancies.filter(({ vote }) => vote === id);
   }
 
   /** Throws Refused, NoAnswer. @param {boolean} mayBeRuled Whether a ruling may have been made since the last reading. */

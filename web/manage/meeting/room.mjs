@@ -154,7 +154,7 @@ export class Screen extends Component {
   /** Opens the editor for an election from the floor. @param {import("./business.mjs").Vacancy} [fills] */
   #addElection(fills) {
     const { business } = this;
-    const vacancies = business.vacancies.filter(({ vote }) => business.isFixed(vote));
+    const vacancies = business.open.vacancies.filter(({ vote }) => business.isFixed(vote));
     return this.#edit({ ...newVote(this.desk.meeting, [newElection(fills?.title)]), vacancies, fills });
   }
 
