@@ -59,6 +59,7 @@ class ContestAnswer(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     seats: int = 1
     round: int = 1
     candidates: list[str] = []
+    names: list[str] = []  # Of all candidates, so that erasing one removes the form whether or not it marks her.
 
     def framed(self) -> bytes:
         """Returns what a signature covers."""

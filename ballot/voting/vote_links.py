@@ -18,6 +18,10 @@ DIGEST_BYTES = 6
 MARK_BYTES = 5
 
 
+def linked_id(new_id: bytes, link: Link, earlier: bytes) -> bytes:
+    return new_id[:-DIGEST_BYTES] + _digest(link, earlier)
+
+
 def amendment_id(new_id: bytes, motion: bytes, *, inherits: bool) -> bytes:
     """Derives an amendment's id. If it inherits its motion's exclusions, a mark stands before the link."""
     mark = _digest("inherits", motion)[:MARK_BYTES] if inherits else b""
@@ -27,7 +31,7 @@ def amendment_id(new_id: bytes, motion: bytes, *, inherits: bool) -> bytes:
 
 def by_election_id(new_id: bytes, vote: bytes, question: int) -> bytes:
     """Derives the id of a vote that fills the seats which this question has left open."""
-    return new_id[:-DIGEST_BYTES] + _digest("fills", vote + u64(question))
+    return linked_id(new_id, "fills", vote + u64(question))
 
 
 def repeat_of(vote: bytes) -> bytes:
@@ -75,6 +79,10 @@ class Lineage:
         """Lists this vote and all that it repeats or continues, the newest first."""
         return _chain(vote, self._predecessors)
 
+    def descendants(self, vote: bytes) -> list[bytes]:
+        """Lists this vote and all that repeat or continue it."""
+        return [other for other in self._votes if vote in self.ancestry(other)]
+
     def original_motion_of(self, vote: bytes) -> bytes | None:
         """Returns the vote to which an amendment was moved. Its repeats and further rounds have the same."""
         return self._amends.get(self.ancestry(vote)[-1])
@@ -90,8 +98,8 @@ class Lineage:
         return first in self._amends and first == amendment_id(first, self._amends[first], inherits=True)
 
     def inherited_motions(self, vote: bytes) -> list[bytes]:
-        """Lists the motions whose exclusions this vote inherits, the nearest first."""
-        return _chain(vote, self._inherited_from)[1:]
+        """Lists the motions whose exclusions this vote inherits, with their further rounds, the nearest first."""
+        return [later for motion in _chain(vote, self._inherited_from)[1:] for later in self.descendants(motion)]
 
     @cached_property
     def _inherited_from(self) -> dict[bytes, bytes]:

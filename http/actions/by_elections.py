@@ -8,6 +8,7 @@ from falcon.asgi import Request
 from ...ledger.format.base64url import b64
 from ...projections.elections import queries
 from ...voting.drafts.draft import ElectionDraft
+from ...voting.drafts.questions.as_contests import contests_of
 from ...voting.vote_links import by_election_id
 from ..plumbing.parse import B64, Input, doc
 from ..plumbing.problems import Refused
@@ -29,6 +30,8 @@ async def add_by_election(
 ) -> bytes:
     """Drafts a vote that is linked to the vacancy, and returns its id. Raises Refused, DefinitionError."""
     await services.ask(own_meeting, meeting, user)
+    if len(contests_of(words)) > 1:
+        raise Refused("BadAgenda", "a by-election is for one office", cause="one_office_only")
     vote = by_election_id(derive_id(req, user), bytes(vacancy.vote), vacancy.question)
     if not await services.ask(queries.election, vote):
         await _require_vacant(services, meeting, vacancy)

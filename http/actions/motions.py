@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from ...projections.elections import corrections, queries
 from ...projections.meetings import agenda
 from ...projections.meetings.exclusions import exclusion_rows
+from ...projections.meetings.lineage import read_lineage
 from ...projections.results import decisions
 from ...projections.results.repeats import has_own_departures
 from ...projections.results.results import load_result
@@ -21,6 +22,7 @@ from ...voting.drafts.calling import VoteBody
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.drafts.requests import DraftChange
 from ...voting.life_cycle import DRAFT, OPEN, Status
+from ...voting.redrafting.amendments import with_rules_of_motion
 from ...voting.redrafting.copies import Original, new_draft
 from ...voting.redrafting.late_nominees import LateNominee, contests_with_nominees, lists_all
 from ...voting.redrafting.lone_candidates import with_yes_no_if_alone
@@ -36,6 +38,7 @@ from .meeting_sync import follow, in_meeting
 from .originals import in_readable_form, read_for_repeat, require_not_settled
 from .reissuing import corrected_draft
 from .texts import tidy_text
+from .vacancies import require_no_by_election
 
 
 async def _own_vote(services: Services, user: bytes, election: bytes) -> tuple[queries.ElectionRow, bytes]:
@@ -82,6 +85,7 @@ async def annul_and_repeat(
     if vote.eid is None:
         raise Refused("NotClosed", "this vote was not held: amend it or drop it")
     reason = _reason(reason)
+    await require_no_by_election(services, vote)
     meeting = await services.ask(own_election, meeting_id, user)
     is_round = bool(decode_definition(vote.definition or b"").first_round)
     has_withdrawals = is_round and any((await services.ask(corrections.withdrawn, election)).values())
@@ -95,6 +99,9 @@ async def annul_and_repeat(
     original = await _read_vote(services, vote, reinstate=reinstate, has_orders=bool(ruling_orders))
     if not (drafted or original.is_settled):
         words = await _words_of_repeat(services, original, wording, yes_no_if_alone=yes_no_if_alone)
+        if wording and (await services.ask(read_lineage, meeting_id)).inherits(election):
+            await encoded(words)  # Only rules that were checked can be completed.
+            words = with_rules_of_motion(words, original.held.questions[0])
         draft = in_meeting(await services.ask(services.draft, meeting), words)
         await encoded(draft)
     if vote.status is OPEN:
@@ -165,6 +172,7 @@ async def _words_with_nominees(
     original = await read_for_repeat(services, vote)
     if vote.status is not DRAFT or not original.held.needs_no_vote:
         raise Refused("BadAgenda", "only an item that needs no vote takes nominations in this way")
+    await require_no_by_election(services, vote)
     positions = original.sources.unopposed(vote.election)
     if vote.declared_us and any(position.names for position in positions):
         raise Refused("BadAgenda", "its officers were declared elected: add a new vote", cause="result_declared")

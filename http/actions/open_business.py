@@ -13,6 +13,7 @@ from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow
 from ...projections.results.amendments import amendment_mismatches
 from ...projections.results.decisions import decided, unopposed_in_draft
+from ...projections.roll.replacements import newest_ids
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.leader.leading_rounds import Family
 from ...voting.life_cycle import CANCELLED, DRAFT, TALLIED, Status
@@ -89,6 +90,7 @@ async def _read_votes(
     lineage = await read_lineage(connection, meeting.election)
     unapplied, undone = await amendment_mismatches(connection, services.private, meeting.election, lineage)
     excluded = await meetings.excluded_by_vote(connection, meeting.election)
+    newest = await newest_ids(connection, meeting.election) if excluded else {}
     family = Family()
     votes = []
     for row in rows:
@@ -106,7 +108,7 @@ async def _read_votes(
             amends=b64(lineage.motion_of(name) or b""),
             unapplied_amendments=list(map(b64, unapplied.get(name, ()))),
             undone_amendments=list(map(b64, undone.get(name, ()))),
-            excluded=excluded.get(name, set()),
+            excluded={newest.get(voter, voter) for voter in excluded.get(name, ())},
         )
         votes.append(vote)
     return votes

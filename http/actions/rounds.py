@@ -49,6 +49,7 @@ from .copying import draft_copy, require_organiser_role
 from .meetings import add_to_agenda
 from .motions import copy_exclusions
 from .originals import YesNoIfAlone, source_draft, with_inherited_rules
+from .vacancies import require_no_by_election
 
 MOST_DRAFTS = 20
 
@@ -96,6 +97,7 @@ async def draft_second_round(
 ) -> bytes:
     """Returns its id. The same request again goes on with the same draft. Raises Refused, DefinitionError."""
     row = await services.ask(own_election, election, user)
+    await require_no_by_election(services, row, [nominee.question for nominee in body.nominated or ()])
     family = await services.ask(decisions.decided, election)
     draft = await _drafted(services, row, family, body)
     election = bytes.fromhex(draft.first_round or "")

@@ -13,6 +13,7 @@ from ...projections.elections import queries
 from ...projections.elections.rounds import family_of
 from ...projections.results import decisions
 from ...projections.results.ballot_sources import read_sources
+from ...projections.results.decisions import rulings_of
 from ...voting import commands as c
 from ...voting.candidacies.offices import require_free_to_return
 from ...voting.definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, decode_definition
@@ -22,6 +23,7 @@ from ...voting.further_rounds.advice import SkippedOfficer
 from ...voting.leader.leading_rounds import Family, require_fitting, require_reversible
 from ...voting.rulings import nominees_of, ruling_of, yes_no_nominees
 from ...voting.seating.decision import Decision, Ruling, RulingKind
+from ...voting.seating.decision_types import DEPARTURES
 from ..plumbing.parse import Input, doc
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -29,6 +31,7 @@ from ..signin.permissions import known_election, own_election
 from . import unopposed
 from .amending import Version, as_the_leader_would
 from .texts import tidy_text
+from .vacancies import require_no_by_election
 
 Words = Annotated[str, msgspec.Meta(max_length=MOST_LETTERS)]
 Names = Annotated[list[Words], msgspec.Meta(max_length=MAX_OPTIONS)]
@@ -144,6 +147,10 @@ async def take_ruling_back(
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
         rounds = [own.row.election for own in await family_of(connection, election)]
+        departures = [ruling for ruling in await rulings_of(connection, election) if ruling.kind in DEPARTURES]
+    await require_no_by_election(
+        services, row, [ruling.question for ruling in departures if ruling.number == body.number]
+    )
     version = None if body.decision_version is None else DecisionVersion(rounds, body.decision_version)
     fields: dict[str, Any] = {"command": command, "election": election, "organiser": user, "number": body.number}
     if row.rulings and not row.eid:

@@ -19,11 +19,11 @@ class Business:
         self.replaced_by = {
             b64(attempt): name for name in self.held for attempt in lineage.earlier_attempts(unb64(name))
         }
-        # An item that needed no vote gives its place to a repeat that needs none either.
+        # An item that needed no vote gives its place to its repeat, even if that is not held.
         self.replaced_by |= {
             b64(attempt): name
-            for name in unopposed
-            if name not in self.replaced_by
+            for name in self.repeats
+            if not lineage.later_attempts(unb64(name))
             for attempt in lineage.earlier_attempts(unb64(name))
             if self.held.keys().isdisjoint(map(b64, lineage.ancestry(unb64(name))))
         }

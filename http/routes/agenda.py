@@ -233,7 +233,7 @@ class Agendas(Routes):
     @route(
         f"POST {ELECTION}/annul",
         "organiser",
-        "UnknownMeeting NotClosed TooLate MeetingEnded AgendaFull BadDefinition SecondRoundExists",
+        "BadAgenda UnknownMeeting NotClosed TooLate MeetingEnded AgendaFull BadDefinition SecondRoundExists",
         appends=True,
         long_body=True,
         example={"reason": "The motion named the wrong sum."},

@@ -46,7 +46,7 @@ class Copies(Routes):
     @route(
         f"POST {ELECTION}/second-round",
         "organiser",
-        "RoleMissing NoSecondRound SecondRoundExists MeetingEnded AgendaFull BadDefinition NotADraft",
+        "RoleMissing NoSecondRound SecondRoundExists MeetingEnded AgendaFull BadAgenda BadDefinition NotADraft",
         status=201,
         appends=True,
         long_body=True,

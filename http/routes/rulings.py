@@ -47,7 +47,7 @@ class Rulings(Routes):
     @route(
         f"POST {ELECTION}/rulings/take-back",
         "organiser",
-        "NotCounted BadRuling NoSuchRuling RoundRunning DecisionChanged BadDefinition",
+        "NotCounted BadRuling NoSuchRuling RoundRunning DecisionChanged BadDefinition BadAgenda",
         appends=True,
         example=_TAKES_BACK,
     )

@@ -181,7 +181,7 @@ def _own_text(text: str, answers: Sequence[ContestAnswer]) -> str:
 
 def _contest_answer_view(answer: ContestAnswer) -> ContestAnswerView:
     ids = {"contest": B64(answer.contest), "wording": B64(answer.wording)}
-    return ContestAnswerView(**msgspec.structs.asdict(answer) | ids)
+    return ContestAnswerView(**{name: getattr(answer, name) for name in ContestAnswerView.__struct_fields__} | ids)
 
 
 def named_holder_view(naming: Naming, member: MemberView, cap: int, *, is_own: bool) -> NamedHolderView:

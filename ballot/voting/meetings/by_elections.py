@@ -1,4 +1,4 @@
-"""By-elections: votes of a meeting that fill seats which an earlier item left open, and which no further round can."""
+"""By-elections: votes of a meeting that fill seats which an earlier item left open."""
 
 from collections.abc import Iterable
 

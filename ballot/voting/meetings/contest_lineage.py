@@ -88,6 +88,7 @@ class AgendaContest:
             seats=self.ballot.seats,
             round=self.round,
             candidates=self.candidates,
+            names=self.ballot.candidates,
         )
 
 

@@ -7,11 +7,12 @@ import pytest
 
 from ballot.http.services import Services
 from ballot.ledger.cluster_version import ClusterVersion
-from ballot.ledger.format.base64url import unb64
+from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import commands as c
 from tests.support.both_audits import both
 from tests.support.drafting import contest, refused
-from tests.support.meetings import motion
+from tests.support.holders import Assembly, Owner
+from tests.support.meetings import motion, open_business
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
@@ -125,3 +126,44 @@ async def test_inheriting_waits_until_every_node_is_upgraded(committee):
     with patch.object(ClusterVersion, "of", return_value=8):
         assert (await refused(amend(main, inherits=True))).refusal == "UpgradeNeeded"
         await amend(main)
+
+
+async def test_a_reworded_repeat_keeps_the_inherited_rules(committee):
+    amendment = await amend(await contract(committee, count_by="heads", ties="decide"), inherits=True)
+    await amendment.open()
+    repeat = await amendment.make("/annul", reason="A typo.", repeat={"questions": [motion("Much more pay")]})
+    assert (await repeat.get())["questions"][0]["rules"] == {"count_by": "heads", "ties": "decide"}
+
+
+async def test_an_exclusion_from_the_motions_further_round_is_inherited(committee):
+    main = await contract(committee, needs=">=2/3", further_rounds=[{"needs": ">1/2"}])
+    ada, bo, cy = await main.voter_ids()
+    amendment = await amend(main, inherits=True)
+    await main.open()
+    await main.count(4)
+    await exclude(await main.make("/second-round"), bo)
+    await amendment.open()
+    assert await voters(amendment) == {ada, cy}
+
+
+async def test_a_corrected_member_makes_no_difference_between_the_exclusions(committee):
+    main = await contract(committee)
+    member, *_ = await main.voter_ids()
+    await exclude(main, member)
+    await amend(main, inherits=True)
+    await committee.ask("PATCH", f"/elections/{main.meeting}/roll/{member}", {"email": "new@example.org"})
+    assert "exclusions_differ" not in str(await open_business(committee, main.meeting))
+
+
+@pytest.mark.parametrize(("scheme", "has_codes"), [("blind", True), ("mixnet", False)])
+async def test_an_inherited_exclusion_reaches_a_proxy_in_secret_votes(town, scheme, has_codes):
+    holder, bo, cy = map(Owner, ("Ada", "Bo", "Cy"))
+    assembly = await Assembly.begun(town, holder, [bo, cy], scheme, has_codes=has_codes)
+    main = await assembly.chair.add_vote({"questions": [motion("The contract")]})
+    amendment = await assembly.chair.add_vote(
+        {"questions": [motion("More pay")], "amends": b64(main), "inherits": True}
+    )
+    await assembly.chair.exclude(main, unb64(bo.id), REASON)
+    await assembly.open(amendment)
+    assert {voter["id"] async for voter in assembly.organiser.voters(amendment)} == {holder.id, cy.id}
+    await assembly.organiser.cancel(amendment)

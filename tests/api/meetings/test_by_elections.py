@@ -55,3 +55,38 @@ async def test_a_by_election_for_one_of_two_seats_leaves_the_other_open(committe
     text = await minutes(item)
     assert "Bo declined." in text and "1 seat stays open." in text and "2 seats" not in text
     assert await vacancies(item) == {item.id: 1}
+
+
+async def test_no_other_way_fills_a_seat_that_has_a_by_election(committee):
+    meeting = await committee.meeting()
+    unopposed = await committee.add_vote(meeting, contests=[contest("Office", "Ada", if_unopposed="elected")])
+    counted = await committee.add_vote(meeting, contests=[contest("Board", "Ada", "Bo", rules={"seats": 2})])
+    await counted.open()
+    await counted.count({"Ada": 7, "Bo": 7})
+    for item, route in ((unopposed, "/repeat"), (counted, "/second-round")):
+        [ruling] = (await item.post("/rulings", kind="declined", candidates=["Ada"], reason="In the hall."))["rulings"]
+        later = await by_election(item, "Di", "elected")
+        requests = [
+            item.post(route, nominated=[{"name": "Ed"}]),
+            item.post("/rulings/take-back", number=ruling["number"], reason="A mistake."),
+            *([item.post("/annul", reason="Guests voted.")] if item is counted else []),
+        ]
+        for request in requests:
+            assert (await refused(request)).cause == "has_by_election"
+        await later.post("/cancel")
+        offices = [contest(title, "Di", "Ed") for title in ("Office", "Auditor")]
+        assert (
+            await refused(committee.add_vote(meeting, title="Both", contests=offices, fills={"vote": item.id}))
+        ).cause == "one_office_only"
+        await item.post(route, nominated=[{"name": "Ed"}])
+
+
+async def test_an_item_that_took_new_candidates_but_was_not_put_is_not_called_dropped(committee):
+    meeting = await committee.plan_meeting()
+    item = await committee.add_vote(meeting, contests=[contest("Office", "Yan", if_unopposed="elected")])
+    await committee.begin(meeting)
+    await item.post("/rulings", kind="declined", candidates=["Yan"], reason="In the hall.")
+    await item.post("/repeat", nominated=[{"name": "Di"}, {"name": "Ed"}])
+    await committee.ask("POST", f"/meetings/{meeting}/end", {})
+    text = await minutes(item)
+    assert "not put to the vote" in text and "taken off" not in text

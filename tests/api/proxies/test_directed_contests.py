@@ -128,6 +128,7 @@ async def test_only_answers_to_contests_need_the_new_cluster_version(town):
     await voters.add(contests=[BOARD])
     [board] = await voters.contests()
     with patch.object(ClusterVersion, "of", return_value=8):
+        assert board["takes_answers"] and not (await voters.contests())[0]["takes_answers"]
         assert (await refused(voters.save([marking(board, "Ann")]))).refusal == "UpgradeNeeded"
         await voters.save([])
         await voters.save(None)
@@ -265,7 +266,7 @@ async def test_erasure_removes_the_answers(town, erased):
         person = candidate if erased == "candidate" else voters.ids["ada"]
         await (await town.admin()).api.ask("POST", f"/api/users/{person}/erase", {})
     await town.all_applied()
-    assert await stored_among(town, forms) == (forms[:1] if erased == "candidate" else [])
+    assert await stored_among(town, forms) == [], "the number of erased forms must not show who was marked"
     assert await contests(committee.ask, voters.meeting) == []
 
 

@@ -7,6 +7,7 @@ import { moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
+import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
 import { firstFault } from "../contests/checks.mjs";
 import { ContestForm, NO_ROLL } from "../contests/form.mjs";
@@ -100,7 +101,13 @@ export class Floor extends Component {
     if (fault) return desk.refuse(fault.field, fault.text);
     await this.steps.controls.run(async () => {
       const inherits = amends && form.values.inherits;
-      const vote = await api.post(`${desk.meetingPath}/votes`, { contests: [tidyContest(motion)], amends, inherits });
+      const vote = await api
+        .post(`${desk.meetingPath}/votes`, { contests: [tidyContest(motion)], amends, inherits })
+        .catch((error) => {
+          if (!inherits || error.refusal !== "UpgradeNeeded") throw error;
+          form.set({ inherits: false });
+          throw new Stopped(t("chair.floor.inherits.upgrade"));
+        });
       form.clear();
       this.dialog.close();
       this.steps.business.choose(vote.id);
