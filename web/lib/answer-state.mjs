@@ -66,10 +66,12 @@ export const ownText = (proxy) => proxy?.directions?.own_text ?? proxy?.directio
 /** Returns the id of the item that was answered. @param {Answer} answer */
 export const itemId = (answer) => ("motion" in answer ? answer.motion : answer.contest);
 
-/** Returns a member's answer to an item, or else her answers to its relatives. @param {Item} item @param {Answer[]} answers */
+/** Returns a member's answer to an item, and those to its relatives that may be newer. @param {Item} item @param {Answer[]} answers */
 export function answersOn(item, answers) {
   const own = answers.filter((answer) => itemId(answer) === item.id);
-  return own.length ? own : answers.filter((answer) => item.relatives.includes(itemId(answer)));
+  const related = answers.filter((answer) => item.relatives.includes(itemId(answer)));
+  // A form of version 0.7 can add a Yes or No without withdrawing her earlier marks.
+  return own.length && !("candidates" in item) ? own : [...own, ...related];
 }
 
 /** Finds the latest ballot on which an answer bears. @param {Answer} answer @param {Item[]} items */
@@ -97,7 +99,7 @@ export function answerState(answers, item) {
   if ("motion" in answer) return { state: "advice", onBallot: marksForNominees(answers, item) };
   const isIntact = isUnchanged && !answer.marks.some(({ name = "" }) => hasWithdrawn(name, item));
   const marks = isIntact ? answerOf(item.ballot, item.candidates, answer.marks) : carriedOver(answer, item);
-  const applies = marks && (isIntact || holdsInRunoff(answer, item));
+  const applies = marks && answers.length === 1 && (isIntact || holdsInRunoff(answer, item));
   return { state: applies ? "applies" : "advice", onBallot: marks && normalAnswer(item.ballot, marks) };
 }
 

@@ -2,9 +2,9 @@
 // A form that is sent with a button. This browser keeps what is typed until then, so a reload or a refusal loses nothing.
 
 import { field } from "../ui/components.mjs";
+import { keyed } from "../ui/keyed.mjs";
 import { html } from "../ui/page.mjs";
 import { IN_BROWSER } from "./draft/keep.mjs";
-import { keyed } from "./keyed.mjs";
 
 /** @template {Record<string, any>} Values */
 export class Form {

@@ -9,6 +9,7 @@ import { api } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { asWritten, choice, field, notice } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
+import { keyed } from "../ui/keyed.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { answerOf, isAnswered, isReadable, marksOf, unmarked, written } from "../vote/answers.mjs";
@@ -177,7 +178,7 @@ export class DirectionsForm {
     const hint = pending.length ? t("directions.text.hint") : t("proxy.instructions.hint");
     const about = html`<p class="small">${parts("directions.secrecy", { name })}</p><p class="small">${parts("directions.advice", { name })}</p>`;
     return html`<div class="directions">
-      ${pending.map((item) => this.#item(item, answersOn(item, answers), parties))}
+      ${pending.map((item) => keyed(item.id, this.#item(item, answersOn(item, answers), parties)))}
       ${field({ name: this.name, value: this.#text, label, hint, lines: true, maxlength: 1000, onInput })}
       ${pending.length && !parties.onPaper ? about : nothing}
       ${count ? html`<p><strong>${parts("directions.left", { count, total: pending.length, name })}</strong></p>` : nothing}

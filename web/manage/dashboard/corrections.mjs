@@ -4,6 +4,7 @@
 import { button, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { keyed } from "../../ui/keyed.mjs";
 import { html, nothing, replaceHash } from "../../ui/page.mjs";
 import { menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
@@ -11,7 +12,6 @@ import { Component } from "../component.mjs";
 import { Dialog } from "../dialog.mjs";
 import { discardedVotesNotice } from "../draft/discarded-votes.mjs";
 import { Form } from "../form.mjs";
-import { keyed } from "../keyed.mjs";
 import { isRunning } from "../next.mjs";
 import { address, readRoute } from "../route.mjs";
 import { mayDraft } from "../stages.mjs";

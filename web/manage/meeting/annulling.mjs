@@ -7,6 +7,7 @@ import { api } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
 import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { keyed } from "../../ui/keyed.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
@@ -15,7 +16,6 @@ import { prompt } from "../codes/prompt.mjs";
 import { candidatesOf } from "../dashboard/withdrawals.mjs";
 import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
-import { keyed } from "../keyed.mjs";
 
 /** @import { Schemas } from "#api" */
 

@@ -6,10 +6,10 @@ import { api } from "../../ui/api.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { keyed } from "../../ui/keyed.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Autosave } from "../autosave.mjs";
 import { Form } from "../form.mjs";
-import { keyed } from "../keyed.mjs";
 import { itemsOf } from "./items.mjs";
 import { stateOf } from "./votes.mjs";
 

@@ -5,11 +5,11 @@ import { api } from "../../ui/api.mjs";
 import { button, field, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { keyed } from "../../ui/keyed.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Autosave } from "../autosave.mjs";
 import { checkbox } from "../choices.mjs";
 import { Dialog } from "../dialog.mjs";
-import { keyed } from "../keyed.mjs";
 
 /**
  * @import { Schemas } from "#api"

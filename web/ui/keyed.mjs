@@ -1,7 +1,7 @@
 // @ts-check
 // Ties elements to the thing that they show, as lit's `keyed` directive does.
 
-import { nothing } from "../ui/page.mjs";
+import { nothing } from "./page.mjs";
 
 /** @type {Map<string, number>} */
 const slots = new Map();
