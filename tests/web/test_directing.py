@@ -81,9 +81,10 @@ async def test_a_member_gives_and_directs_her_proxy_in_one_visit_and_answers_a_r
 
             await reword("That £25,000 be spent on the roof")
             await press(phone, "Give my proxy")
-            await says(phone, "your proxy to Margaret Hale", "The agenda has changed", "£25,000", "has just changed")
+            await says(phone, "The agenda has changed", "£25,000", "has just changed")
+            assert (await assembly.ask("GET", f"/elections/{assembly.id}/proxies"))["proxies"] == []
             await answer(phone, "roof", "Yes")
-            await press(phone, "Save the instructions")
+            await press(phone, "Give my proxy")
             await expect(phone.locator(".given-answers dd")).to_contain_text(["Yes", "Abstain", "sees fit"])
 
             await reword("That £18,000 be spent on the roof")
@@ -104,6 +105,21 @@ async def test_a_member_gives_and_directs_her_proxy_in_one_visit_and_answers_a_r
             await expect(holder.locator(".proxy-held dd").first).to_have_text("Yes Not put to a vote")
             await press(phone, "Take the proxy back")
             await says(phone, "Cannot come?")
+
+
+@pytest.mark.extended
+async def test_an_absent_members_form_follows_the_meeting_and_keeps_its_ticks(pages):
+    ada = Owner("Ada")
+    assembly = await Assembly.begun(pages.town, Owner("Margaret Hale"), [ada])
+    votes = [await assembly.chair.add_vote({"questions": [question]}) for question in (ROOF, *OTHERS)]
+    await assembly.direct(ada, [((await assembly.motions(vote))[0], "no") for vote in votes])
+    await assembly.open(votes[0])
+    async with phone_of(pages, assembly, ada) as phone:
+        await phone.get_by_text("Change my instructions").click()
+        await expect(phone.locator(".directions fieldset")).to_have_count(3)
+        await assembly.count(votes[0])
+        await expect(phone.locator(".directions fieldset")).to_have_count(2)
+        await expect(phone.locator(".directions [value=no]:checked")).to_have_count(2)
 
 
 async def test_a_stale_tab_saves_only_its_own_change(pages):

@@ -158,7 +158,7 @@ async def test_the_phone_follows_members_warns_of_rare_weights_and_asks_before_a
         await assembly.open(vote)
         await says(phone, "Cast these ballots (8)")
         await expect(phone.locator(".notice.warn")).to_have_text(
-            [re.compile("not secret.*Abel, Berg.*Nobody else", re.DOTALL)]
+            [re.compile("tell how these members voted.*Abel, Berg", re.DOTALL)]
         )
         await assembly.arrive(cruz)
         await assembly.organiser.proxies(assembly.chair.meeting).remove(dahl.id)

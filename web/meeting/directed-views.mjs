@@ -2,6 +2,7 @@
 // A holder's directed ballots on one screen, and a member's answers beside a ballot that is marked separately.
 
 import { groupsOf, isFilledIn } from "../lib/directed-ballots.mjs";
+import { isNamed } from "../lib/scheme/name.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { asWritten, button, dialog, notice } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
@@ -10,7 +11,7 @@ import { html, nothing } from "../ui/page.mjs";
 import { prose } from "../ui/text.mjs";
 import { namedNotice, organisersNotice, secrecySentence } from "../vote/marking.mjs";
 import { answerTotals, directionSentence } from "./answer-totals.mjs";
-import { memberName, secrecyWarnings } from "./batch.mjs";
+import { memberName, someNames } from "./batch.mjs";
 import { backgroundView, isTitledByQuestion } from "./debate.mjs";
 import { decisionsView } from "./decision-views.mjs";
 
@@ -41,7 +42,7 @@ export function directedView(holder) {
     ${isTitledByQuestion(definition.title, definition.questions) ? nothing : html`<h2><bdi>${definition.title}</bdi></h2>`}
     ${definition.description ? html`<div class="intro">${prose(definition.description)}</div>` : nothing}
     ${attachmentList(seat.page, round.id, definition.attachments)}
-    ${organisersNotice(slip)} ${namedNotice(definition)} ${secrecyWarnings(round, members)} ${textsView(round, ballots)}
+    ${organisersNotice(slip)} ${namedNotice(definition)} ${exposureWarning(round, members)} ${textsView(round, ballots)}
     ${numbers.map((number) => questionCard(holder, number, groups))}
     ${membersView(holder)}
     ${slip.store.lasts ? nothing : notice({ kind: "warn", text: t("vote.volatile") })}
@@ -49,6 +50,14 @@ export function directedView(holder) {
     <p><strong>${t("vote.final")}</strong></p>
     <div class="actions">${button(t("holder.cast", { count }), { kind: "main", onClick: () => holder.cast() })}</div>
   </div>`;
+}
+
+/** Names the members whose ballots are not secret. @param {Round} round @param {ProxyBallot["member"][]} members */
+function exposureWarning(round, members) {
+  const exposed = isNamed(round.definition) ? [] : members.filter(({ exposure }) => exposure);
+  return exposed.length
+    ? notice({ kind: "warn", title: t("holder.exposed"), text: someNames(round, exposed) })
+    : nothing;
 }
 
 /** Says how far the holder had come before a reload. @param {Holder} holder */

@@ -3,6 +3,7 @@
 
 import { answerState, answersIn, answersOn, itemFor, itemId, ownText } from "../lib/answer-state.mjs";
 import { formRequest } from "../lib/client/directions.mjs";
+import { Refused } from "../lib/client/nodes.mjs";
 import { voterKey } from "../lib/format/codes.mjs";
 import { api } from "../ui/api.mjs";
 import { asWritten, button, field, notice } from "../ui/components.mjs";
@@ -236,6 +237,8 @@ export class Directing {
 
   /** If only the answers fail, the page shows the proxy as given, with the form still unsaved. @param {Member} member @param {string} holder */
   async #giveAndSave(member, holder) {
+    await this.#loadItems(); // An outdated form would leave the holder a free hand.
+    if (this.#form(member).forgetOutdated(this.#items)) throw new Refused({ status: 409, refusal: "WordingChanged" });
     await this.proxies.give(member.id, holder);
     await this.proxies.load();
     if (this.#form(member).isEmpty) this.#finish(member);

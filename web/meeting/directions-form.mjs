@@ -143,14 +143,16 @@ export class DirectionsForm {
     this.#typed = null;
   }
 
-  /** Forgets the new choices on items that were changed or dropped, so that she chooses again. @param {Item[]} items */
+  /** Forgets the new choices on items that were changed or dropped, and tells whether there were any. @param {Item[]} items */
   forgetOutdated(items) {
+    const count = this.#changes.size;
     for (const [id, { item, answer, marks }] of this.#changes) {
       const isCurrent = items.some((other) => other.id === id && other.wording === item.wording);
       if (isCurrent || !(answer || marks)) continue;
       this.#changes.delete(id);
       for (const outdated of [id, ...item.relatives]) this.#outdated.add(outdated);
     }
+    return this.#changes.size < count;
   }
 
   /** Returns the whole form. It keeps the stored answers to items that were held, in case these are repeated. */

@@ -176,6 +176,10 @@ export class Seat extends Work {
     return this.members.filter(({ id }) => this.present[id] && gave(id));
   }
 
+  get #showsProxyForm() {
+    return this.members.some(({ id }) => this.proxies?.givenBy(id));
+  }
+
   #askToLeave() {
     this.page.update();
     const [member] = this.lingering;
@@ -255,7 +259,10 @@ export class Seat extends Work {
     /** @type {Partial<Vote>} */
     const { questions, scheme } = this.round?.definition ?? {};
     this.held.set(vote.id, { ...vote, questions, scheme });
-    if (this.held.size < (vote.number ?? 0)) this.catchUp(); // The phone slept through a vote.
+    if (this.held.size < (vote.number ?? 0))
+      this.catchUp(); // The phone slept through a vote.
+    else if (this.#showsProxyForm && before?.status === "open" && vote.status !== "open")
+      setTimeout(() => this.catchUp(), pauseMs(0));
   }
 
   /** @param {Schemas["OwnEvent"]} own @param {Schemas["OwnEvent"] | undefined} before */
@@ -270,7 +277,7 @@ export class Seat extends Work {
   /** @param {Schemas["AgendaEvent"]} agenda @param {Schemas["AgendaEvent"]} before */
   #hearOfAgenda(agenda, before) {
     // Not the whole hall at once.
-    if (this.isAgendaShown || this.proxies?.holdsAnswers || agenda.settings !== before.settings)
+    if (this.isAgendaShown || this.#showsProxyForm || this.proxies?.holdsAnswers || agenda.settings !== before.settings)
       setTimeout(() => this.catchUp(), pauseMs(0));
   }
 

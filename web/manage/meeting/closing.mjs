@@ -18,8 +18,8 @@ export const unfinishedNote = (count) =>
   count > 0 ? notice({ kind: "warn", title: t("chair.begun", { count }), text: t("chair.begun.text") }) : nothing;
 
 export class Closing {
-  /** The question to the chair. @type {unknown} */
-  dialog = nothing;
+  /** Draws the question to the chair, given how many have voted by now. @type {(voted: number) => unknown} */
+  dialog = () => nothing;
 
   /** @param {import("../desk.mjs").Desk} desk @param {import("./hands.mjs").Hands} hands They are recorded with the close. */
   constructor(desk, hands) {
@@ -30,7 +30,7 @@ export class Closing {
   /** @param {{id: string}} vote The open one. @param {boolean} byHand Whether all who have not voted then raise their hands. */
   button({ id }, byHand) {
     const onClick = async () => {
-      this.dialog = nothing;
+      this.dialog = () => nothing;
       await this.hands.whileClosing(() => this.#begin(id, byHand));
       if (document.getElementById("closing")) ask("closing");
     };
@@ -55,7 +55,11 @@ export class Closing {
       <p>${t(byHand ? "hands.all.text" : "chair.close.text")}</p>`;
     const onYes = () => hands.whileClosing(async () => hands.close(vote, byHand ? await readMissing() : []));
     const [title, yes] = byHand ? [t("hands.all"), t("hands.all.yes")] : [t("chair.close.ask"), t("chair.close.yes")];
-    this.dialog = dialog({ id: "closing", title, text, yes, no: t("chair.close.no"), onYes });
+    const complete = t("chair.turnout", { cast: vote.roll_size, count: vote.roll_size });
+    this.dialog = (voted) => {
+      const words = byHand || voted < vote.roll_size ? { title, text } : { title: t("chair.close"), text: complete };
+      return dialog({ id: "closing", ...words, yes, no: t("chair.close.no"), onYes });
+    };
   }
 
   /** Reads the warning anew, because the holder may be casting at this moment. */

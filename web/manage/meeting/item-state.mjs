@@ -35,6 +35,6 @@ export function stateOfItem(business, id) {
 
 /** Says which item this is, such as "Item 5". Returns "" for one that came up in the meeting. @param {Business} business @param {string} id */
 export function numberOfItem(business, id) {
-  const number = business.item(id)?.number ?? business.item(business.vote(id)?.first_round)?.number;
+  const number = business.item(id)?.number ?? business.item(business.firstRoundOf(id))?.number;
   return number ? t("desk.item", { number }) : "";
 }

@@ -67,7 +67,7 @@ export class OpenVote {
         ${this.quorums?.view()} ${hands.view(this.closing.button(vote, true))}`,
       warnings: [this.meetingQuorum.running(vote), uncast, unfinishedNote(issued - cast), secrecy],
       tools: [desk.meeting?.code_file_lost_at ? nothing : this.withdrawals.view(), annulling.view(vote, [])],
-      buttons: desk.isObserver ? nothing : [this.closing.button(vote, false), this.closing.dialog],
+      buttons: desk.isObserver ? nothing : [this.closing.button(vote, false), this.closing.dialog(voted)],
     };
   }
 }
