@@ -3,13 +3,13 @@
 
 import { lacksNames, openFirst } from "../manage/codes/names.mjs";
 import { Desk } from "../manage/desk.mjs";
-import { keyed } from "../manage/keyed.mjs";
 import { Controls } from "../manage/meeting/controls.mjs";
 import { Follower } from "../manage/meeting/follower.mjs";
 import { Hands } from "../manage/meeting/hands.mjs";
 import { api, shortForm } from "../ui/api.mjs";
 import { asWritten, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
+import { keyed } from "../ui/keyed.mjs";
 import { html } from "../ui/page.mjs";
 
 /**
