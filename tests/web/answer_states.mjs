@@ -10,7 +10,7 @@ import { contestWordingHash, marksOf } from "../../web/lib/format/proxy.mjs";
 
 const idsOf = ({ candidates }) => candidates.map(([letter]) => letter);
 
-function outcomeOf({ before, now, answers, round = 1, withdrawn = [], cast = [] }) {
+function outcomeOf({ before, now, answers, round = 1, withdrawn = [], cast = [], choices = [] }) {
   const original = readQuestion(before);
   const question = readQuestion(now);
   const wording = base64url(contestWordingHash({}, original, idsOf(original)));
@@ -28,18 +28,18 @@ function outcomeOf({ before, now, answers, round = 1, withdrawn = [], cast = [] 
   });
   // The servers claim that nothing has changed, so only the definition can tell.
   /** @type {any} */
-  const contest = { id: "board", vote: "vote", question: 0, ballot: before, wording, round, motions: [] };
+  const contest = { id: "board", vote: "vote", question: 0, ballot: before, wording, round, motions: ["ida"] };
   contest.candidates = idsOf(question);
   const isMotion = question.method === "motion";
   /** @type {any[]} */
   const motions = isMotion
     ? [{ id: "ida", vote: "vote", question: 0, contest: "board", candidate: { name: "Ida" } }]
     : [];
-  if (isMotion) Object.assign(contest, { question: null, ballot: null, motions: ["ida"] });
+  if (isMotion) Object.assign(contest, { question: null, ballot: null });
   const definition = { questions: [question], first_round: round > 1 ? "first" : undefined };
   const members = answers.map((_, id) => ({ id, weight: 1, group: "" }));
   /** @returns {any} */
-  const proxyOf = (id) => ({ directions: { contest_answers: [form(answers[id])] } });
+  const proxyOf = (id) => ({ directions: { answers: choices, contest_answers: [form(answers[id])] } });
   const firstRound = { ...contest, vote: "first", round: 1, description: "", candidates: idsOf(original) };
   const contests = round > 1 ? [firstRound, contest] : [contest];
   const ballots = proxyBallots({ id: "vote", definition, withdrawn: [withdrawn] }, motions, members, proxyOf, contests);

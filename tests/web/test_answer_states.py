@@ -95,3 +95,7 @@ def test_hands_add_up_ticks_and_equal_rankings():
 def test_much_different_advice_takes_one_decision_unless_the_holder_wants_more():
     [outcome] = outcomes(case("stv", answers=list(permutations(range(3))) * 5, withdrawn=["Ida"]))
     assert outcome["decisions"] == {"usual": 1, "following": 0, "separate": 6}
+
+
+def test_a_no_from_an_older_form_turns_her_marks_into_advice():
+    assert states(case("plurality", [0], choices=[{"motion": "ida", "answer": "no"}])) == [("advice", [0])]
