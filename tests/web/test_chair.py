@@ -63,7 +63,7 @@ async def prepare(page, voters):
     for text in ("Statutes?", "Never asked?"):
         await add_vote(page, text)
         await save_vote(page)
-    await page.click("[aria-label='Amend: Statutes?']")
+    await page.click("[aria-label='Edit: Statutes?']")
     await page.fill("#text-0", STATUTES)
     await done(page)
     async with changing(summary_of(page, 0), "Majority"):
