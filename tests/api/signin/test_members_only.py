@@ -308,7 +308,14 @@ async def test_no_route_shows_a_text_to_somebody_who_was_removed_or_whose_draft_
         addresses = {path: address_of(path, operation, shown) for path, operation in routes.items()}
         return {path for path, address in addresses.items() if has_text(await club.ask("GET", address, account))}
 
-    assert await routes_with_text(listed) == {"/api/auth/erase", "/api/meetings", "/api/nominations/{election}/own"}
+    assert await routes_with_text(listed) == {
+        "/api/auth/erase",
+        "/api/meetings",
+        "/api/meetings/{election}/motions",
+        "/api/nominations/{election}/own",
+    }
+    agenda = (await club.ask("GET", f"/api/meetings/{society.id}/motions", listed)).json
+    assert "Cy Roy" not in str(agenda), "nominees are not shown before the ballot is confirmed"
     [voter] = [voter async for voter in club.organiser.voters(meeting, find="Ada")]
     await club.organiser.remove_voter(meeting, unb64(voter["id"]))
     await club.caught_up()
