@@ -107,7 +107,8 @@ class Lineage:
 
     def by_elections(self, vote: bytes, question: int) -> list[bytes]:
         """Lists the newest attempt at each by-election for this question's open seats."""
-        originals = (other for other in self._votes if other == by_election_id(other, vote, question))
+        link = _digest("fills", vote + u64(question))
+        originals = (other for other in self._votes if other.endswith(link))
         return [_chain(original, self._repeated_by)[-1] for original in originals]
 
     def motions(self) -> dict[bytes, bytes]:

@@ -118,8 +118,11 @@ class VoteWriter:
         if not vote.results.tally:
             sentences = [self.period(vote)]
         elif self.record.meeting:
-            quorate = words("minutes.quorate") if vote.presence and vote.presence.has_quorum else ""
-            sentences = [self.secrecy(vote), words("minutes.took_part", share=self.took_part(vote)), quorate]
+            sentences = [
+                self.secrecy(vote),
+                words("minutes.took_part", share=self.took_part(vote)),
+                self._quorate(vote),
+            ]
         else:
             sentences = [self.participation(vote), self.papers_included(vote), self.secrecy(vote)]
         yield from paragraph(*sentences, style="detail")
@@ -127,8 +130,10 @@ class VoteWriter:
 
     def quorum_at_declaration(self, item: VoteRecord) -> Iterator[Block]:
         """States who was present. A missing quorum is part of the verdict."""
-        quorate = self.words("minutes.quorate") if item.presence and item.presence.has_quorum else ""
-        yield from paragraph(*self._presence(item), quorate, style="detail")
+        yield from paragraph(*self._presence(item), self._quorate(item), style="detail")
+
+    def _quorate(self, vote: VoteRecord) -> str:
+        return self.words("minutes.quorate") if vote.presence and vote.presence.has_quorum else ""
 
     def participation(self, vote: VoteRecord) -> str:
         """When a vote was held, who was there, and who took part."""
