@@ -15,9 +15,9 @@ def case(method, answer=None, now=None, **more):
 
 
 def outcomes(*cases):
-    found = node.run("tests/web/answer_states.mjs", data=json.dumps(cases))
-    assert len(found) == len(cases)
-    return found
+    results = node.run("tests/web/answer_states.mjs", data=json.dumps(cases))
+    assert len(results) == len(cases)
+    return results
 
 
 def states(*cases):

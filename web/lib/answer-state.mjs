@@ -68,10 +68,10 @@ export const itemId = (answer) => ("motion" in answer ? answer.motion : answer.c
 
 /** Returns a member's answer to an item, and those to its relatives that may be newer. @param {Item} item @param {Answer[]} answers */
 export function answersOn(item, answers) {
-  const own = answers.filter((answer) => itemId(answer) === item.id);
-  const related = answers.filter((answer) => item.relatives.includes(itemId(answer)));
+  const directAnswers = answers.filter((answer) => itemId(answer) === item.id);
+  const relatedAnswers = answers.filter((answer) => item.relatives.includes(itemId(answer)));
   // A form of version 0.7 can add a Yes or No without withdrawing her earlier marks.
-  return own.length && !("candidates" in item) ? own : [...own, ...related];
+  return directAnswers.length && !("candidates" in item) ? directAnswers : [...directAnswers, ...relatedAnswers];
 }
 
 /** Finds the latest ballot on which an answer bears. @param {Answer} answer @param {Item[]} items */

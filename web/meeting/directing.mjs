@@ -168,9 +168,9 @@ export class Directing {
 
   /** Tells a holder of many proxies which answers no ballot will show her. @param {Schemas["ProxyView"][]} proxies */
   goneNotices(proxies) {
-    const gone = proxies.flatMap((proxy) => this.#goneAnswers(proxy));
-    return [...new Set(gone.map(itemId))].map((id) => {
-      const answers = gone.filter((answer) => itemId(answer) === id);
+    const goneAnswers = proxies.flatMap((proxy) => this.#goneAnswers(proxy));
+    return [...new Set(goneAnswers.map(itemId))].map((id) => {
+      const answers = goneAnswers.filter((answer) => itemId(answer) === id);
       const [first] = answers;
       const summary = "motion" in first ? namesLine(answers.map((answer) => answerLine(answer))) : "";
       const text = html`<span class="whose-line">${asWritten(first.subject)}</span>${summary}`;

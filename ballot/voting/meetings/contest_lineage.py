@@ -200,6 +200,6 @@ def _with_inherited_ids(
 ) -> dict[str, str]:
     """Gives everybody who stood before the id of that time. A later vote numbers its candidates anew."""
     renamed = {own.earlier_name: own.name for own in source.candidates if own.earlier_name in parent.people}
-    known = {name: key for name, key in parent.people.items() if name not in renamed}
-    known |= {name: parent.people[earlier_name] for earlier_name, name in renamed.items()}
-    return {name: f"{vote[:4].hex()}.{key}" for name, key in people.items()} | known
+    earlier_ids = {name: key for name, key in parent.people.items() if name not in renamed}
+    earlier_ids |= {name: parent.people[earlier_name] for earlier_name, name in renamed.items()}
+    return {name: f"{vote[:4].hex()}.{key}" for name, key in people.items()} | earlier_ids

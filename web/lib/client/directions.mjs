@@ -36,14 +36,20 @@ export async function directionsFor(meeting, proxy, form, key) {
   const body = { answers, text, ...(contestAnswers && { contest_answers: contestAnswers }) };
   if (!key) return { query: "", body };
   const salt = crypto.getRandomValues(new Uint8Array(32));
-  const motions = answers.map((own) => ({ ...own, motion: bytesOf(own.motion), wording: bytesOf(own.wording) }));
-  const contests = contestAnswers?.map((own) => ({
-    ...own,
-    contest: bytesOf(own.contest),
-    wording: bytesOf(own.wording),
+  const motions = answers.map((answer) => ({
+    ...answer,
+    motion: bytesOf(answer.motion),
+    wording: bytesOf(answer.wording),
+  }));
+  const contests = contestAnswers?.map((answer) => ({
+    ...answer,
+    contest: bytesOf(answer.contest),
+    wording: bytesOf(answer.wording),
   }));
   const digest = directionsDigest(salt, text, motions);
-  const [list, voter, holder] = [meeting, proxy.member.id, proxy.holder.id].map(bytesOf);
+  const list = bytesOf(meeting);
+  const voter = bytesOf(proxy.member.id);
+  const holder = bytesOf(proxy.holder.id);
   const message = contests
     ? directingContests(list, voter, holder, proxy.turn, contestsDigest(digest, contests))
     : directing(list, voter, holder, proxy.turn, digest);
