@@ -5,6 +5,7 @@ a small write. Here each statement is prepared once, and values have only four t
 """
 
 import asyncio
+import select
 import struct
 from collections.abc import Awaitable, Iterable, Mapping, Sequence
 from typing import Any
@@ -85,6 +86,8 @@ class Lane:
         self._names: dict[str, bytes] = {}
         self._results: list[PGresult] = []
         self._done: asyncio.Future[None] | None = None
+        self._hangup = select.poll()
+        self._hangup.register(self._socket, select.POLLERR | select.POLLHUP)
 
     async def fetch(self, batch: Iterable[Statement]) -> list[list[tuple[Any, ...]]]:
         """Runs queries and returns the rows of each. Raises what `run` does."""
@@ -137,12 +140,18 @@ class Lane:
             self._lose(error)
 
     def _read(self) -> None:
+        """Takes what has arrived. It reads a broken connection to its end, because uvloop reports a reset only once."""
         try:
-            self._pg.consume_input()
-            while self._done is not None and not self._pg.is_busy():
-                self._take(self._pg.get_result())
+            self._receive()
+            while self._hangup.poll(0):
+                self._receive()
         except Error as error:
             self._lose(error)
+
+    def _receive(self) -> None:
+        self._pg.consume_input()
+        while self._done is not None and not self._pg.is_busy():
+            self._take(self._pg.get_result())
 
     def _take(self, result: PGresult | None) -> None:
         """Reads the results. None ends those of one statement, a synchronisation point ends the batch."""

@@ -1,6 +1,9 @@
 """Batches of statements: all or nothing, whatever their size, and the end of the connection is noticed."""
 
 import asyncio
+import os
+import select
+import signal
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
@@ -80,4 +83,22 @@ async def test_whoever_waits_learns_that_the_session_was_ended(
         connection.execute("select pg_terminate_backend(%s)", (lane.connection.info.backend_pid,))
     with pytest.raises(psycopg.Error):
         await (waiting or lane.run([(KEEP, (2, b"two"))]))
+    assert stored(dsn) == [(1, b"one")]
+
+
+async def test_whoever_waits_learns_that_the_session_ended_with_the_batch_unread(lane: Lane, dsn: str) -> None:
+    """The server then resets the connection, and its last words and the reset reach the event loop together."""
+    await lane.run([(KEEP, (1, b"one"))])
+    backend = lane.connection.info.backend_pid
+    os.kill(backend, signal.SIGSTOP)
+    try:
+        waiting = lane.run([(KEEP, (2, bytes(32_000)))])  # More than the server reads at once.
+        os.kill(backend, signal.SIGTERM)
+    finally:
+        os.kill(backend, signal.SIGCONT)
+    hangup = select.poll()
+    hangup.register(lane.connection.fileno(), select.POLLRDHUP)
+    assert hangup.poll(60_000)
+    with pytest.raises(psycopg.Error):
+        await waiting
     assert stored(dsn) == [(1, b"one")]
