@@ -115,7 +115,9 @@ ASIDES = {
     "heading": r"[\[(](?:required|mandatory|(?:read|upload)[ -]only|pflichtfeld|erforderlich"
     r"|obligatoire|obb?ligatorio)[\])]",
     "name": r" \([^@<>()]{1,80}\)",
-    "telephone": r"\b +(?:[\u2013\u2014-] +)?(?:\(?(?:\+|0(?!\.))(?:[ ()./-]{0,2}[0-9]){7,15}"
+    "telephone": r"[,;]? +(?:[\u2013\u2014-] +)?"
+    r"(?:(?:mob|mobile|cell|phone|t[eé]l)[.:]? +|(?:Mob|Phone|T[eé]l)[.:]+ +)?"
+    r"(?:\(?(?:\+|0(?!\.))(?:[ ()./-]{0,2}[0-9]){7,15}"
     r"|\(?[0-9]{3}[ )-]{1,2}[0-9]{3}-[0-9]{4})(?=[\s,;]|$)",
 }
 """What a form adds to a heading, a remark after a name, and a telephone number in a typed line."""

@@ -28,6 +28,9 @@ NAMES = {
     f"Ida Ek {A}\nJo Ott {B} 020 7946 0018": ["Ida Ek", "Jo Ott"],
     f"Ida Ek +44 20 7946 0017 {A}\nJo Ott {B} (202) 555-0143": ["Ida Ek", "Jo Ott"],
     f"Ida Ek \u2013 {A} \u2013 +44 20 7946 0017\nGus {B}\nc@example.org": ["Ida Ek", "Gus", ""],
+    f"Ida Ek {A}\nJo Ott, 07700 900456, {B}": ["Ida Ek", "Jo Ott"],
+    f"Ida Ek <{A}> +44 7700 900789\nJosé Ruiz {B} mob 07700900222": ["Ida Ek", "José Ruiz"],
+    f"Ida Tel 07700 900456 {A}\nJo José Tel.: 07700 900457 {B}": ["Ida Tel", "Jo José"],
     f"Ida Ek (Plot 7), {A}\nJo Ott, {B}": ["Ida Ek (Plot 7)", "Jo Ott"],
     f"Ida Ek (Plot 7), {A}\nJo Ott {B}": ["Ida Ek (Plot 7)", "Jo Ott"],
 }

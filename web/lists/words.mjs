@@ -71,7 +71,7 @@ export const STANDING = {
 export const ASIDES = {
   "heading": "[\\[(](?:required|mandatory|(?:read|upload)[ -]only|pflichtfeld|erforderlich|obligatoire|obb?ligatorio)[\\])]",
   "name": " \\([^@<>()]{1,80}\\)",
-  "telephone": "\\b +(?:[\\u2013\\u2014-] +)?(?:\\(?(?:\\+|0(?!\\.))(?:[ ()./-]{0,2}[0-9]){7,15}|\\(?[0-9]{3}[ )-]{1,2}[0-9]{3}-[0-9]{4})(?=[\\s,;]|$)"
+  "telephone": "[,;]? +(?:[\\u2013\\u2014-] +)?(?:(?:mob|mobile|cell|phone|t[eé]l)[.:]? +|(?:Mob|Phone|T[eé]l)[.:]+ +)?(?:\\(?(?:\\+|0(?!\\.))(?:[ ()./-]{0,2}[0-9]){7,15}|\\(?[0-9]{3}[ )-]{1,2}[0-9]{3}-[0-9]{4})(?=[\\s,;]|$)"
 };
 
 /** @type {Record<string, string>} */
