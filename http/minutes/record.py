@@ -10,6 +10,7 @@ from ...ledger.format.base64url import b64, unb64
 from ...mail.letter import word
 from ...projections.accounts.branding import current_branding
 from ...projections.elections import queries
+from ...projections.elections.related import conclusion_times
 from ...projections.elections.remarks import newest_remarks
 from ...projections.meetings import agenda, meetings
 from ...projections.meetings.lineage import read_lineage
@@ -23,6 +24,7 @@ from ...reports.decisions import departed
 from ...reports.document import MemberCell
 from ...reports.record import RulingView, ruling_view
 from ...voting.counting.heads import is_by_heads
+from ...voting.definitions.moment import to_time
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.meetings.agenda import NO_AGENDA, Agenda, AgendaItem
 from ...voting.meetings.open_business import BusinessEntry
@@ -116,7 +118,7 @@ class MinutesRecord:
     """For a meeting, `election` is its list of members. `votes` are in the order in which they were held.
 
     `unasked`: so many were taken off the roll at the opening, because no question was for them.
-    `finished_at`: when the meeting ended, or the last round was counted. `shares`: those of an election's whole roll.
+    `finished_at`: when the meeting or the election ended, with any count. `shares`: those of an election's whole roll.
     """
 
     election: ElectionView
@@ -164,7 +166,8 @@ async def _election(services: Services, user: bytes, election: bytes) -> Minutes
     """All rounds of an election share one set of minutes."""
     shown = await election_view(services, election, user)
     if (shown.unopposed or shown.vacancies) and not shown.questions:
-        return MinutesRecord(shown, [])
+        times = await services.ask(conclusion_times, [election])
+        return MinutesRecord(shown, [], finished_at=to_time(max(times, default=0)))
     asked = await _vote(services, user, election)
     if asked.election.eid is None:
         raise Refused("NotOpen", "there are no minutes: the election was not opened")

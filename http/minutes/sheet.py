@@ -82,7 +82,7 @@ class MinutesSheet(VoteWriter):
 
     def _date(self) -> str:
         meeting, votes = self.record.meeting, self.record.votes
-        time = meeting.view.began_at if meeting else votes[-1].results.ended if votes else None
+        time = meeting.view.began_at if meeting else votes[-1].results.ended if votes else self.record.finished_at
         return self.day(time) if time else ""
 
     def section(self, key: str, blocks: Iterable[Block]) -> list[Block]:

@@ -28,5 +28,10 @@ async def related_to(connection: Connection, election: bytes) -> Related:
     latest = max((row.tally_at for row in found.values()), default=0)
     counts = await select(connection, "select header, public from ledger_entry where index = %b", (latest,))
     elections = sorted(found.values(), key=lambda row: row.drafted_at)
-    times = await column(connection, "select time_us from conclusions where election = any(%b::bytea[])", ([*found],))
+    times = await conclusion_times(connection, [*found])
     return Related(elections, max([*times, *(parse(*count).time_us for count in counts)], default=0))
+
+
+async def conclusion_times(connection: Connection, elections: list[bytes]) -> list[int]:
+    """Returns when those of these elections ended that needed no vote."""
+    return await column(connection, "select time_us from conclusions where election = any(%b::bytea[])", (elections,))

@@ -1,5 +1,6 @@
 """Members hear of a proposal that misspelt them, and of a result that needed no vote."""
 
+import json
 from unittest.mock import patch
 
 import pytest
@@ -55,7 +56,9 @@ async def test_a_concluded_result_is_mailed_in_full_and_again_after_a_change(tow
     await society.nominate(ADA)
     await society.confirm()
     assert await refusal(society.election("POST", "/mail", order)) == "NotOpen"
+    assert not json.loads(await society.minutes()).get("date")
     await society.election("POST", "/conclude", {})
+    assert json.loads(await society.minutes())["date"]
     with patch.object(ClusterVersion, "of", return_value=8):
         assert await refusal(society.election("POST", "/mail", order)) == "UpgradeNeeded"
     await society.election("POST", "/mail", order)
