@@ -273,6 +273,23 @@ async def test_answers_on_a_lone_candidate_stay_in_sight_when_she_gains_a_rival(
     assert await totals(assembly, vote) == [[2, 3]]
 
 
+async def test_answers_on_a_lone_candidate_name_him_when_somebody_else_takes_his_place(pages):
+    members = [Owner(name) for name in NAMES[:2]]
+    assembly = await Assembly.begun(pages.town, Owner("Ada"), members)
+    vote = await assembly.chair.add_vote({"contests": [contest("Secretary", "Sam", if_unopposed="yes_no")]})
+    for member, successor in zip(members, ["Vera", "Wim"], strict=True):
+        await assembly.direct(member, [((await assembly.motions(vote))[0], "no")])
+        [office] = (await assembly.organiser.election(vote))["contests"]
+        candidate = office["candidates"][0] | {"name": successor}
+        await assembly.organiser.amend(vote, {"contests": [office | {"candidates": [candidate]}]})
+    async with phone_of(pages, assembly) as phone:
+        await assembly.open(vote)
+        for name in ("Sam", "Vera"):
+            await expect(phone.get_by_role("group", name=re.compile(f"Answered “No” to .*{name}"))).to_be_visible()
+        await look(phone, "holder-replaced")
+    await assembly.annul(vote)
+
+
 @pytest.mark.extended
 async def test_thirty_ballots_for_a_board_are_cast_in_one_step_even_after_a_withdrawal(pages):
     assembly, vote, _ = await directed_board(pages.town, "approval", [[0], [1], [0, 1], [2, 0], [1, 2], []] * 5)

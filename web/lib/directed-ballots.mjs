@@ -114,7 +114,9 @@ function contentOf(answer) {
 
 /** @param {Direction} direction */
 function keyOf({ question, given, answer, isAdvice, onBallot }) {
-  const content = answer ?? JSON.stringify(isAdvice ? [given.map(contentOf), onBallot] : onBallot);
+  // The same Yes may have been given to different questions, for example about two candidates in turn.
+  const choice = answer && isAdvice ? `${answer} ${given[0].subject}` : answer;
+  const content = choice ?? JSON.stringify(isAdvice ? [given.map(contentOf), onBallot] : onBallot);
   return `${question} ${isAdvice ? "advice" : "answer"} ${content}`;
 }
 

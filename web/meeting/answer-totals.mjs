@@ -1,6 +1,7 @@
 // @ts-check
 // The answers of many members to one question, as their holder reads them.
 
+import { hasSameSubject } from "../lib/answer-state.mjs";
 import { traitsOf } from "../lib/counting/traits.mjs";
 import { isFilledIn, totalsOf } from "../lib/directed-ballots.mjs";
 import { asWritten } from "../ui/components.mjs";
@@ -16,11 +17,12 @@ export function directionSentence(question, direction) {
   const { given, onBallot } = direction;
   if (!given.length) return t("holder.left");
   if (onBallot && isFilledIn(direction)) return t("holder.answered", { answer: ballotLine(question, onBallot) });
-  if (direction.answer) return t("holder.advice", { answer: answerLine(given[0], question) });
+  if (direction.answer && hasSameSubject(given[0], question.text))
+    return t("holder.advice", { answer: answerLine(given[0], question) });
   const sentences = given.map((answer) =>
     "marks" in answer
       ? t("holder.advice.ballot", { answer: answerLine(answer) })
-      : t("holder.advice.question", { answer: answerLine(answer), question: answer.subject }),
+      : t("holder.advice.question", { answer: answerLine(answer, direction.answer && question), question: answer.subject }),
   );
   return sentences.join(" · ");
 }
