@@ -51,15 +51,19 @@ def hold_election(url: str, organiser: str, guests: list[str]) -> None:
 
 
 def log_in(url: str, organiser: str) -> Ballot:
-    """Logs the organiser in, and asks for a password only if she has set one."""
+    """Logs the organiser in, and asks for a password and a second step only if she has them."""
     club = Ballot(url)
     try:
-        club.login(organiser, "", code_reader(url, organiser))
+        club.login(organiser, "", code_reader(url, organiser), ask_second_step)
     except Refused as error:
         if error.refusal != "PasswordNeeded":
             raise
-        club.login(organiser, getpass(), code_reader(url, organiser))
+        club.login(organiser, getpass(), code_reader(url, organiser), ask_second_step)
     return club
+
+
+def ask_second_step(typo: Refused | None) -> str:
+    return input("Code from your authenticator app: ")
 
 
 def code_reader(url: str, address: str) -> Callable[[Refused | None], str]:

@@ -60,6 +60,7 @@ from .routes import (
     results,
     roll,
     rulings,
+    second_step,
     secrecy,
     tidying,
     trustees,
@@ -91,6 +92,7 @@ ROUTES: tuple[type[Routes], ...] = (
     secrecy.Secrecy,
     tidying.Tidying,
     trustee_link.TrusteeLinkAuth,
+    second_step.SecondStepRoutes,
 )
 INDEXES = (diag.DiagnosisIndex, openapi.OpenApi)
 """These list other routes."""

@@ -39,6 +39,8 @@ LIMITS = {
     "guess-client": Limit(5, 600),
     "guess-account": Limit(50, 3600),
     "guess-device": Limit(10, 3600),
+    "guess-app": Limit(5, 600),
+    "guess-app-day": Limit(20, 86_400),
     "wrong-code": Limit(20, 86_400),
     "wrong-code-client": Limit(1000, 86_400),
 }

@@ -52,6 +52,7 @@ from .signin.allowance import Allowance
 from .signin.api_keys import attributed
 from .signin.codes import Codes
 from .signin.passwords import Passwords
+from .signin.second_step import SecondStep
 from .signin.stream_access import StreamAccess
 from .signin.tokens import AccessTokens, Devices, RefreshTokens
 
@@ -100,6 +101,7 @@ class Services:
         self.private = PrivateReader(deps.vault)
         self.position = Position(deps.ledger)
         self.proofs = Proofs(self)
+        self.second_step = SecondStep(self, deps.logins or redis)
         self.access = Access(self)
         self.streams = StreamAccess(self)
         self.opened = OpenedElections(self)

@@ -14,7 +14,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequenc
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
 from typing import Any, Self, TypeVar, Unpack
-from urllib.parse import urlencode
+from urllib.parse import quote, urlencode
 
 import aiohttp
 import msgspec
@@ -27,6 +27,8 @@ PATIENCE_S = 45.0
 FIRST_PAUSE_S, LONGEST_PAUSE_S = 0.1, 2.0
 UNSETTLED = (408, 429)
 """Beside everything from 500 on: the request did not arrive in time, or came too soon."""
+
+SECOND_STEP_TRIES = 5
 
 T = TypeVar("T")
 
@@ -42,6 +44,10 @@ class Refused(Exception):
         self.status, self.refusal, self.detail = status, refusal, detail
         self.cause, self.field = grounds.get("cause", ""), grounds.get("field", "")
         self.values = grounds.get("values", {})
+
+
+AskSecondStep = Callable[[Refused | None], Awaitable[str]]
+"""Gives a code from the authenticator app, or a recovery code. After a wrong one, it is called with the refusal."""
 
 
 class NoAnswer(Exception):
@@ -180,11 +186,12 @@ class Api:
     """One user's requests, sent to one node after another, beginning with `first`.
 
     `bearer` is the access token, once there is one. `index` is the highest log index seen: no node answers with older
-    data.
+    data. `ask_second_step` is called whenever a request needs the account's second step.
     """
 
-    def __init__(self, connections: Connections, first: int = 0) -> None:
+    def __init__(self, connections: Connections, first: int = 0, ask_second_step: AskSecondStep | None = None) -> None:
         self._connections, self._first = connections, first
+        self.ask_second_step = ask_second_step
         self.bearer = ""
         self.index = 0
 
@@ -216,9 +223,28 @@ class Api:
         def send(node: int) -> Awaitable[Reply]:
             return self._connections.send(node, method, path, headers=headers, body=content, long_s=long_s)
 
-        reply = await (self._connections.persist(send, self._first) if only_at is None else send(only_at))
+        def attempt() -> Awaitable[Reply]:
+            return self._connections.persist(send, self._first) if only_at is None else send(only_at)
+
+        reply = await self._with_second_step(attempt, headers)
         self.index = max(self.index, reply.index)
         return reply
+
+    async def _with_second_step(self, attempt: Callable[[], Awaitable[Reply]], headers: dict[str, str]) -> Reply:
+        """Repeats the attempt with a code in its `headers` if it needs one. An empty or repeated answer gives up."""
+        code = ""
+        for _ in range(SECOND_STEP_TRIES):
+            try:
+                return await attempt()
+            except Refused as error:
+                if error.refusal not in ("SecondStepNeeded", "WrongSecondStep") or self.ask_second_step is None:
+                    raise
+                answer = quote("".join((await self.ask_second_step(error if code else None)).split()))
+                if answer in ("", code):
+                    raise
+                code = answer
+                headers["Second-Step"] = code
+        return await attempt()
 
     def stream(self, path: str, turn: int, silence_s: float) -> AbstractAsyncContextManager[AsyncIterator[bytes]]:
         """As `Connections.stream`, at the node whose turn it is."""

@@ -18,11 +18,13 @@ from psycopg import AsyncConnection
 
 from ..ledger.format.entry import Entry
 from ..node.config import Settings
-from ..node.recover import end_api_keys, recover, recoveries_to_accept, without_duties
+from ..node.recover import describe_second_steps, end_api_keys, recover, recoveries_to_accept, without_duties
+from ..projections.accounts.people import addresses_of
+from ..projections.db.private import PrivateReader
 from ..projections.db.rows import column
 from ..projections.elections import committee
 from ..voting.tables import ids_in
-from .admins import addresses_of, holders_of
+from .admins import holders_of
 from .backup import BackupHead, open_backup
 from .config import HostError, HostFolder, replace_file
 from .dumps import load_dump
@@ -105,10 +107,12 @@ async def _what_may_be_back(settings: Settings) -> list[str]:
             said.append(f"  {role}: {', '.join(holders)}")
     async with await AsyncConnection.connect(settings.dsn, autocommit=True) as connection:
         committees = await column(connection, _SEATS, (await committee.unfinished(connection),))
-        if seated := await addresses_of(settings, connection, {user for ids in committees for user in ids_in(ids)}):
+        users = {user for ids in committees for user in ids_in(ids)}
+        if seated := await addresses_of(connection, PrivateReader(settings.vault()), users):
             said.append(f"  on the committee of an unfinished election: {', '.join(seated)}")
     return [
         *said,
+        *await describe_second_steps(settings),
         "Additions and removals of voters, corrections of addresses, changes of dates, erasures, withdrawals of "
         "candidates, revocations of proxies and replacements of voting codes since the backup are undone, also in the "
         "repeat of a cancelled election. Organisers must redo them before they open it, and then add any notice on "

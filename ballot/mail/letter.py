@@ -23,6 +23,7 @@ Kind = Literal[
     "taken",
     "changed",
     "api_key",
+    "second_step",
     "invitation",
     "corrected",
     "vote_again",

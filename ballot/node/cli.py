@@ -173,7 +173,7 @@ def node_recover(confirmed: bool, force: bool, restored: bool) -> None:
     """
     import psycopg
 
-    from .recover import end_api_keys, recover, recoveries_to_accept, without_duties
+    from .recover import describe_second_steps, end_api_keys, recover, recoveries_to_accept, without_duties
 
     settings = settings_or_exit()
 
@@ -200,6 +200,7 @@ def node_recover(confirmed: bool, force: bool, restored: bool) -> None:
     if restored:
         with in_one_line(psycopg.Error):
             click.echo(asyncio.run(end_keys()))
+            click.echo("\n".join(asyncio.run(describe_second_steps(settings))))
 
 
 @click.command()

@@ -39,14 +39,30 @@ async def make_account(settings: Settings, address: str) -> None:
 
 async def change_role(settings: Settings, email: str, role: str, *, grant: bool = True) -> None:
     """Gives `role` (admin, organiser, trustee) to an account, or takes it away. Raises OperatorError, Unavailable."""
-    try:
-        tag = settings.vault().address_tag(normal_address(email))
-    except BadAddress as error:
-        raise OperatorError(f"{email}: {error}") from error
+    tag = _tag_of(settings, email)
     rows = await _select(settings, "select user_id from accounts where tag = %s and password_at is not null", (tag,))
     if not rows:
         raise OperatorError(f"{email} has no account yet: sign in on the page once")
     await record(settings, (c.GrantRole if grant else c.WithdrawRole)(secrets.token_bytes(16), rows[0][0], role, b""))
+
+
+async def disable_second_step(settings: Settings, email: str) -> None:
+    """Turns an account's second step off, which ends its logins with roles. Raises OperatorError, Unavailable."""
+    tag = _tag_of(settings, email)
+    rows = await _select(settings, "select user_id, recovery_codes_at from accounts where tag = %s", (tag,))
+    if not rows:
+        raise OperatorError(f"{email} has no account")
+    [(user, basis)] = rows
+    if not basis:
+        raise OperatorError(f"{email} has no second step")
+    await record(settings, c.DisableSecondStep(secrets.token_bytes(16), user, tag, basis, by_operator=True))
+
+
+def _tag_of(settings: Settings, email: str) -> bytes:
+    try:
+        return settings.vault().address_tag(normal_address(email))
+    except BadAddress as error:
+        raise OperatorError(f"{email}: {error}") from error
 
 
 async def has_admin(settings: Settings) -> bool:

@@ -56,6 +56,20 @@ def _change_role(email: str, role: str, *, grant: bool) -> None:
         asyncio.run(change_role(settings_or_exit(), email, role, grant=grant))
 
 
+@operator.command("disable-second-step", short_help="Let somebody in who lost phone and recovery codes.")
+@click.argument("email")
+def operator_disable_second_step(email: str) -> None:
+    """Turn off the second step of the account of EMAIL, for somebody who has lost both app and recovery codes.
+
+    Whoever reads that mailbox can then act as its owner, so first make sure who asks, and not by email.
+    """
+    from .operator import disable_second_step
+
+    with in_one_line():
+        asyncio.run(disable_second_step(settings_or_exit(), email))
+    click.echo(f"{email} has no second step now, and must sign in again. The account's API keys go on working.")
+
+
 @operator.command("clock", short_help="Check the node's time, or accept the machine's.")
 @click.option("--accept", is_flag=True, help="The machine's clock is right: use it from now on.")
 def operator_clock(accept: bool) -> None:

@@ -22,6 +22,8 @@ from ..ledger.raft.quorum import has_majority
 from ..ledger.rpc import RpcServer
 from ..ledger.store.migrate import migrate
 from ..projections.accounts.api_keys import revocations
+from ..projections.accounts.people import addresses_of, with_second_step
+from ..projections.db.private import PrivateReader
 from ..projections.engine.machine import ElectionMachine
 from .config import Settings
 from .operator import record
@@ -87,6 +89,20 @@ async def end_api_keys(settings: Settings) -> str:
     for command in commands:
         await record(settings, command)
     return f"All API keys have ended ({len(commands)}), as any may have been revoked since. Make new ones."
+
+
+async def describe_second_steps(settings: Settings) -> list[str]:
+    """Tells the operator, after a restore, whose second step may be out of date."""
+    async with await AsyncConnection.connect(settings.dsn, autocommit=True) as connection:
+        addresses = await addresses_of(connection, PrivateReader(settings.vault()), await with_second_step(connection))
+    if not addresses:
+        return ["Nobody had a second step in the backup. Whoever turned one on since must do that again."]
+    return [
+        f"These have the second step that they had in the backup: {', '.join(addresses)}",
+        "An app that was replaced since, and recovery codes that were used or replaced, work again, and newer ones do "
+        "not. Ask each to set the app up anew. If one cannot sign in, use `ballot operator disable-second-step`.",
+        "Whoever else turned a second step on since the backup must do that again.",
+    ]
 
 
 async def _maybe_running(settings: Settings, members: Membership) -> list[int]:

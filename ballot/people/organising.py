@@ -19,6 +19,7 @@ from ..client.voter import NotReady
 from ..replay.options import as_json
 from .prompts import (
     ask_code,
+    ask_second_step,
     ask_secret,
     ca_option,
     nodes_option,
@@ -67,7 +68,7 @@ async def sitting(
             raise NotReady(missing if api_key else "which node, and who are you? Say it once: --node URL --email YOU")
         tls = ssl.create_default_context(cafile=ca) if ca else None
         async with Connections(nodes, tls=tls) as connections:
-            api = Api(connections)
+            api = Api(connections, ask_second_step=ask_second_step)
             if api_key:
                 api.bearer = api_key
                 if (nodes, ca) != (known.nodes, known.ca):

@@ -9,9 +9,9 @@ from typing import Any
 import click
 
 from ..client.account import Account
-from ..client.api import Api, Connections
+from ..client.api import Connections
 from ..replay.options import as_json
-from .prompts import ask_code, ask_secret, ca_option, run, secret_file, tell
+from .prompts import ask_secret, ca_option, run, secret_file, tell, terminal_account
 
 
 @click.command()
@@ -44,4 +44,4 @@ def password(password_file: Path | None, **options: Any) -> None:
 @asynccontextmanager
 async def _account(nodes: Sequence[str], email: str, ca: str | None) -> AsyncIterator[Account]:
     async with Connections(nodes, tls=ssl.create_default_context(cafile=ca) if ca else None) as connections:
-        yield Account(Api(connections), email, "", ask_code)
+        yield terminal_account(connections, email)

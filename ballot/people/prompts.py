@@ -10,7 +10,8 @@ from typing import Any, TypeVar
 
 import click
 
-from ..client.api import NoAnswer, Refused
+from ..client.account import Account
+from ..client.api import Api, Connections, NoAnswer, Refused
 from ..client.trust import Untrusted, UpdateNeeded
 from ..errors import in_one_line
 from ..ledger.format.base64url import unb64
@@ -95,6 +96,17 @@ def confirm(yes: bool, question: str) -> None:
 
 async def ask_code(email: str) -> str:
     return await asyncio.to_thread(terminal.ask_code, email)
+
+
+async def ask_second_step(refusal: Refused | None) -> str:
+    if refusal:
+        tell(refusal.detail)
+    return str(await asyncio.to_thread(click.prompt, "Code from your authenticator app, or a recovery code", err=True))
+
+
+def terminal_account(connections: Connections, email: str, password: str = "") -> Account:
+    """Returns an account whose codes are asked for at the terminal."""
+    return Account(Api(connections, ask_second_step=ask_second_step), email, password, ask_code)
 
 
 def ask_secret(file: Path | None, name: str = "Password of the account", *, new: bool = False) -> str:

@@ -13,7 +13,7 @@ from typing import Any
 import click
 
 from ..client.account import Account
-from ..client.api import Api, Connections
+from ..client.api import Connections
 from ..client.files import SHORTEST_PASSPHRASE
 from ..client.log import Log
 from ..client.trustee import lose_key
@@ -22,7 +22,6 @@ from ..replay.options import accept_option, as_json, genesis_option, read_electi
 from ..voting.scheme import DEFAULT_SCHEME
 from .log_memory import trusted_log
 from .prompts import (
-    ask_code,
     ask_secret,
     ca_option,
     confirm,
@@ -30,6 +29,7 @@ from .prompts import (
     run,
     secret_file,
     tell,
+    terminal_account,
     with_options,
     yes_option,
 )
@@ -124,7 +124,7 @@ def lost(election: bytes, yes: bool, **options: Any) -> None:
 @asynccontextmanager
 async def _signed_in(urls: Sequence[str], email: str, ca: str | None) -> AsyncIterator[Account]:
     async with Connections(urls, tls=ssl.create_default_context(cafile=ca) if ca else None) as connections:
-        account = Account(Api(connections), email, "", ask_code)
+        account = terminal_account(connections, email)
         await account.sign_in(voting=True)
         yield account
 
@@ -147,7 +147,7 @@ async def with_log(*, register: bool = False, **options: Any) -> AsyncIterator[t
     async with Connections(options["urls"], tls=tls) as connections:
         log = await trusted_log(connections, store, options["genesis"], options["accepted"])
         password = ask_secret(options["password_file"]) if register or options["password_file"] else None
-        account = Account(Api(connections), options["email"], password or "", ask_code)
+        account = terminal_account(connections, options["email"], password or "")
         if password is None:
             await account.sign_in(voting=True)
         else:

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from ..client.account import Account
-from ..client.api import Api, Connections, Refused
+from ..client.api import Connections, Refused
 from ..client.log import Log
 from ..client.member import Attendee
 from ..client.vote import TrustedElection
@@ -15,7 +15,7 @@ from ..client.voter import NotReady, Voter
 from ..client.voting_code import PlaceOfCode, sign_in_with_code
 from ..ledger.format.base64url import b64, unb64
 from .log_memory import trusted_log
-from .prompts import ask_code, tell
+from .prompts import tell, terminal_account
 from .voter_wallet import Wallet, held
 from .whose_vote import Who, choose, who
 
@@ -38,7 +38,7 @@ class VoterSession:
         self.voter = Voter(self._account(wallet.session.email), log, wallet.store)
 
     def _account(self, email: str, password: str = "") -> Account:
-        account = Account(Api(self.connections), email, password, ask_code)
+        account = terminal_account(self.connections, email, password)
         if login := self.wallet.session.login:
             account.resume(login)
         return account
@@ -80,7 +80,7 @@ class VoterSession:
         return {"election": shown["id"], "title": shown["title"], "status": shown["status"]}
 
     async def _by_code(self, code: str, election: bytes = b"") -> tuple[Voter, PlaceOfCode]:
-        account = Account(Api(self.connections), "", "", ask_code)
+        account = terminal_account(self.connections, "")
         place, *_ = await sign_in_with_code(account.api, code, election)
         return Voter(account, self.log, self.wallet.votes, member=place.voter, code=code), place
 

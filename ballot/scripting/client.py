@@ -64,8 +64,12 @@ class Ballot:
         self._genesis = genesis or None
         self._memory = MemoryStore()
 
-    def login(self, email: str, password: str, ask_code: AskCode) -> None:
-        """Logs in as `sign_in` does, but with the account's roles. The password is empty if the account has none."""
+    def login(self, email: str, password: str, ask_code: AskCode, ask_second_step: AskCode | None = None) -> None:
+        """Logs in as `sign_in` does, but with the account's roles. The password is empty if the account has none.
+
+        If it has a second step, `ask_second_step` returns a code from its authenticator app, or a recovery code.
+        """
+        self._session.use_second_step(ask_second_step)
         self._session.enter_by_mail(email, password, ask_code, voting=False)
 
     def sign_in(self, email: str, ask_code: AskCode) -> None:

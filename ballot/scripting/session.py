@@ -71,6 +71,14 @@ class BlockingSession:
                 typo = error
         self._renew = self.account.refresh
 
+    def use_second_step(self, ask_second_step: AskCode | None) -> None:
+        """Sets whom requests ask for a second step. It is called outside the event loop, so that it may block."""
+
+        async def ask(refusal: Refused | None) -> str:
+            return str(await asyncio.to_thread(ask_second_step, refusal)) if ask_second_step else ""
+
+        self.api.ask_second_step = ask
+
     def enter_by_link(self, link: str) -> None:
         self._enter(partial(sign_in_with_link, self.account, link))
 

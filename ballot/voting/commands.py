@@ -44,6 +44,7 @@ from .election.retraction import RetractAttendance
 from .election.roll import AddVoters, ChangeVoter, ListRoll, NewVoter
 from .election.roll_edits import EditRoll, VoterEdit
 from .election.rulings import MakeRuling, RuleOnUnopposed, TakeRulingBack, TakeUnopposedRulingBack
+from .election.second_step import DisableSecondStep, EnableSecondStep, RenewRecoveryCodes, UseRecoveryCode
 from .election.show_of_hands import OpenByHand, TickBatch
 from .election.tellers import AppointTeller
 from .election.trustees import InviteTrustee, WithdrawTrustee

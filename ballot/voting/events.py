@@ -35,6 +35,7 @@ from .election.mail import MailBounced, MailClaimed, MailOrdered, MailReported
 from .election.meetings import AgendaOrdered, AttendanceChanged, MeetingBegan, MeetingCalled, MeetingEnded, VoteAdded
 from .election.messages import KINDS, Cause, Event, EventError, PrivatePart, UnknownKind, read_event, read_private
 from .election.retraction import AttendanceRetracted
+from .election.second_step import RecoveryCodesRenewed, RecoveryCodeUsed, SecondStepDisabled, SecondStepEnabled
 
 from .election.messages import Count, Epoch, Hash, Id, Name, Node, P, Prime, Rsa2048, Rsa3072, Weight  # isort: skip
 from .election.nodes import ClockSetBack, MembersAnnounced, MembersChanged, PagesPublished, TermOpened

@@ -119,6 +119,14 @@ class Account(TableRow, frozen=True):
     user_id: bytes = b""
     address_at: int = 0  # The entry whose private part has the address,
     password_at: int = 0  # and the one with the hash of the password.
+    second_step_at: int = 0  # The entry with the secret of the authenticator app,
+    recovery_codes_at: int = 0  # and the one with the hashes of the recovery codes.
+    used_recovery_codes: int = 0  # A bit for each of those.
+
+    @property
+    def private_parts(self) -> set[int]:
+        """The entries that have its address and its present secrets."""
+        return {self.address_at, self.password_at, self.second_step_at, self.recovery_codes_at} - {0}
 
 
 @table("roles")

@@ -50,6 +50,9 @@ RENEWED_FIELDS = frozenset(
 )
 """The fields and parameters that a retry may renew and still be the same request."""
 
+SECOND_STEP_HEADER = "Second-Step"
+SECOND_STEP_REFUSALS = "SecondStepNeeded WrongSecondStep AccountChanged UnknownUser"
+
 Method = TypeVar("Method", bound=Callable[..., Awaitable[Any]])
 
 
@@ -124,6 +127,14 @@ class Operation:
         return self.who in ("reader", "guest", "organiser") if self.by_api_key is None else self.by_api_key
 
     @property
+    def needs_second_step(self) -> bool:
+        """Tells whether a login for voting must pass its account's second step for this.
+
+        That is so for all that no voting code, link or API key may do. Such a login has no role in any case.
+        """
+        return self.who == "user" and not (self.by_code or self.by_trustee_link or self.by_api_key)
+
+    @property
     def api_key_scopes(self) -> tuple[ApiKeyScope, ...]:
         """The scopes of the API keys that may do this."""
         if not self.takes_api_key:
@@ -178,6 +189,8 @@ class Operation:
             yield "RoleMissing"
         if self.who in ("guest", "user", "organiser", "admin"):
             yield "OnlyForVoting"
+        if self.needs_second_step:
+            yield from SECOND_STEP_REFUSALS.split()
         if "order" in self.takes:
             yield from ("OrderMissing", "BadOrder", "OrderOutOfTurn", "OrderExpired")
         if self.appends:

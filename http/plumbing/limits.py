@@ -107,6 +107,13 @@ class Guesses(Limits):
     async def begin(self, account: str, client: str, device: str = "") -> list[str]:
         """Counts a guess. Give the result to `right` or `take_back`. Raises Refused(TooManyRequests)."""
         counted = {"guess-device": device} if device else {"guess-client": client, "guess-account": ""}
+        return await self._begin(account, counted)
+
+    async def begin_app_code(self, account: str) -> list[str]:
+        """Counts a guess at the code of an authenticator app, from anywhere. Otherwise as `begin`."""
+        return await self._begin(account, {"guess-app": "", "guess-app-day": ""})
+
+    async def _begin(self, account: str, counted: Mapping[str, str]) -> list[str]:
         limits = {self.name(what, account, who): self._limits[what] for what, who in counted.items()}
         limits = {name: limit for name, limit in limits.items() if limit.count}
         if limits:

@@ -12,7 +12,7 @@ from msgspec.inspect import Field, Metadata, StructType, type_info
 
 from ...voting.counting import METHODS
 from ..services import Routes, Services
-from .describe import KEY, Body, Media, Operation, route
+from .describe import KEY, SECOND_STEP_HEADER, Body, Media, Operation, route
 from .limits import RATE_HEADERS
 from .parse import B64, CSV, JSON, OCTETS, PDF, TEXT, XLSX, b64_pattern
 from .problems import MEDIA_TYPE, REFUSALS, Problem
@@ -78,6 +78,13 @@ PARAMETERS: Document = {
         "description": "The same key from the same user at the same address is recorded once. With another request, "
         "it is refused.",
         "schema": {"type": "string", "pattern": KEY},
+    },
+    "SecondStep": {
+        "name": SECOND_STEP_HEADER,
+        "in": "header",
+        "description": "A code from the account's authenticator app, or a recovery code. After `SecondStepNeeded`, "
+        "send the same request again with it.",
+        "schema": {"type": "string"},
     },
 }
 
@@ -220,6 +227,7 @@ def _parameters(operation: Operation) -> list[Document]:
     shared = ["LedgerIndex"] if operation.who != "nobody" else []
     shared += ["Consistency"] if operation.method == "get" else []
     shared += ["IdempotencyKey"] if operation.appends else []
+    shared += ["SecondStep"] if "SecondStepNeeded" in operation.may_refuse else []
     return found + [{"$ref": f"#/components/parameters/{name}"} for name in shared]
 
 

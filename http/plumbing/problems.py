@@ -62,6 +62,8 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "ProviderDown": (424, "The provider does not answer"),
     "ProviderFailed": (424, "The provider's answer cannot be used"),
     "LoginNotFresh": (403, "Log in again to do this"),
+    "SecondStepNeeded": (403, "This account needs a code from its authenticator app too"),
+    "NoSecondStep": (409, "This account has no second step"),
     "DrillsDisabled": (403, "Drills are not enabled here"),
     "NotOrganiser": (403, "Only the organiser may do this"),
     "MembersOnly": (403, "This is shown only to members"),

@@ -76,8 +76,7 @@ class ApiKeys(AccountRoutes):
         if body.expires_at <= datetime.now(UTC):
             raise Refused("BadApiKey", "the key would have expired already: choose a later day")
         # If Redis has lost this login, it may also have lost that a password reset ended it.
-        if not await self._services.refresh_tokens.is_listed(user, req.context.bearer.login):
-            raise Refused("InvalidToken", "this login has ended: sign in again")
+        await self._accounts.require_full_login(req)
         expires_at = min(body.expires_at, datetime.now(UTC) + MAX_LIFETIME).astimezone(UTC)
         key, digest, text = new_key()
         await self._record(CreateApiKey(key, user, name, body.scope, from_time(expires_at), digest))

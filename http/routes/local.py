@@ -12,7 +12,7 @@ from ...ledger.format.base64url import unb64
 from ...mail.address import normal_address
 from ..actions.first_organiser import appoint_first_organiser
 from ..actions.trial_cluster import SAMPLE_DOMAIN, LocalState
-from ..plumbing.describe import route
+from ..plumbing.describe import SECOND_STEP_REFUSALS, route
 from ..plumbing.parse import B64, Input, Text, doc
 from ..plumbing.problems import Refused
 from ..signin.auth import AccountRoutes, TokenSet
@@ -62,7 +62,12 @@ class Local(AccountRoutes):
         has_mailbox = self._settings.mailbox is not None
         return LocalView(election, making, state.has_link, has_mailbox, [urls[one] for one in sorted(urls)])
 
-    @route("POST /api/local/organiser", "anyone", "NotLocal BadAddress LinkUsed TooLarge Overloaded", limited=True)
+    @route(
+        "POST /api/local/organiser",
+        "anyone",
+        f"NotLocal BadAddress LinkUsed TooLarge Overloaded {SECOND_STEP_REFUSALS}",
+        limited=True,
+    )
     async def first_organiser(self, req: Request, resp: Response, body: FirstOrganiser) -> TokenSet:
         """A newcomer's cluster: become its first organiser.
 
@@ -72,8 +77,8 @@ class Local(AccountRoutes):
         state = self._state(req)
         address = normal_address(body.email)
         await self._accounts.limit(req, resp)
-        user = await appoint_first_organiser(self._services, self._accounts, state, body.token, address)
-        return await self._begin_login(user)
+        entrant = await appoint_first_organiser(self._services, req, self._accounts, state, body.token, address)
+        return await self._begin_login(entrant.user, entrant.second_step_at)
 
     @route("GET /api/local/mail", "anyone", "NotLocal NoMailbox", current=False)
     async def local_mail(self, req: Request) -> Mailbox:

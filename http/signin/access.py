@@ -30,7 +30,7 @@ LINKABLE = ("Authorization", "Cookie", "Ledger-Index", "Idempotency-Key")
 
 
 class Access:
-    """Sets `user`, `bearer` and `roles` in a request's context, and `current_key` and `current_roles`."""
+    """Sets `user`, `bearer`, `roles` and `second_step_at` in a request's context, `current_key` and `current_roles`."""
 
     def __init__(self, services: Services) -> None:
         self._services, self._ask, self._peek = services, services.ask, services.peek
@@ -138,6 +138,8 @@ class Access:
         person = await self._peek(people.person, bearer.user)
         if person.erased:
             raise erased()
+        if not req.context.api_key:
+            await self._services.second_step.admit(req, bearer, person.second_step_at)
         roles = req.context.roles = [] if bearer.voting else person.roles
         if req.context.api_key:
             roles = req.context.roles = [role for role in roles if role in ("organiser", COMMITTEE)]

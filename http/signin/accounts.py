@@ -15,6 +15,7 @@ from falcon.asgi import Request, Response
 
 from ...ledger.format.base64url import b64
 from ...ledger.format.entry import decode_map
+from ...ledger.format.frame import u64
 from ...mail.letter import Language
 from ...projections.accounts import api_keys, people
 from ...projections.db.private import address_in
@@ -51,6 +52,13 @@ class User(msgspec.Struct, frozen=True):
     id: B64
     email: str
     roles: list[Annotated[str, one_of([*ROLES, COMMITTEE])]]
+
+
+class Entrant(NamedTuple):
+    """Somebody who may begin a login. `second_step_at` is as in `Bearer`."""
+
+    user: User
+    second_step_at: int = 0
 
 
 class Asking(NamedTuple):
@@ -185,11 +193,11 @@ class Accounts:
 
     # -- confirming it
 
-    async def enter(self, client: str, asked: Asked, password: str, *, voting: bool) -> User:
+    async def enter(self, req: Request, client: str, asked: Asked, password: str, *, voting: bool) -> Entrant:
         """Logs in, or records the new account. The same request with the same Idempotency-Key gets the same answer.
 
-        For `voting` no password is needed, and the user has no roles. The link to a new organiser lasts for days, so
-        it never gets around a password.
+        For `voting` neither password nor second step is needed, and the user has no roles. The link to a new organiser
+        lasts for days, so it never gets around a password.
         """
         codes, asked = self._services.codes, asked._replace(body=b"voting" if voting else b"")
 
@@ -198,15 +206,17 @@ class Accounts:
                 await self._require_provider(pending.tag)
                 needs_no_password = voting and pending.what != "welcome"
                 user = await self._whoever(pending, None if needs_no_password else password)
+                second_step_at = 0 if voting else await self._services.second_step.require(req, user)
                 await self._confirmed(client, pending)
             log.info("code accepted", extra={"use": pending.what, "user": user.hex()})
-            return user
+            return user + (u64(second_step_at) if second_step_at else b"")  # Older nodes expect only the user.
 
-        user = await codes.once(asked, confirm)
+        outcome = await codes.once(asked, confirm)
+        user = outcome[:USER_BYTES]
         if await self._ask(queries.account_by_user, user) is None:
             await self._services.position.ask_majority()  # Another node may have made the account just now.
         try:
-            return await self.user(user, voting=voting)
+            return Entrant(await self.user(user, voting=voting), int.from_bytes(outcome[USER_BYTES:]))
         except Refused as error:
             raise Refused("CodeExpired", "the account was erased since") from error
 
@@ -262,10 +272,10 @@ class Accounts:
         issued = await self._services.codes.open_link(self._newcomer("welcome", address), WELCOME_S)
         return f"{b64(issued.challenge)}.{issued.code}"
 
-    async def sign_out_everywhere(self, user: bytes, tag: bytes) -> None:
-        """Ends every login of an account, and the link that could begin one without a code."""
+    async def sign_out_everywhere(self, user: bytes, tag: bytes, spared: bytes = b"") -> None:
+        """Ends an account's logins but the `spared` one, and the link that could begin one without a code."""
         await self._services.codes.end_link(tag)
-        await self._services.refresh_tokens.revoke_all(user)
+        await self._services.refresh_tokens.revoke_all(user, spared)
 
     def _newcomer(self, what: str, address: str, prehashed: bytes = b"") -> Pending:
         user, command = secrets.token_bytes(USER_BYTES), secrets.token_bytes(16)
@@ -306,7 +316,7 @@ class Accounts:
 
     # -- passwords
 
-    async def reset(self, client: str, asked: Asked, password: str, language: Language) -> str:
+    async def reset(self, req: Request, client: str, asked: Asked, password: str, language: Language) -> str:
         """Sets a new password, and ends every login and API key. Returns a device token: the mailbox is proven."""
         check_strength(password)
         codes, asked = self._services.codes, asked._replace(body=password.encode())
@@ -315,26 +325,39 @@ class Accounts:
             async with codes.check(RESET, asked.challenge, asked.code) as (pending, command):
                 if pending.what != "reset":
                     raise wrong_code()
+                check_strength(password, pending.address)
+                await self._services.position.ask_majority()  # The second step may have been turned on just now.
                 await self._refuse_outdated(pending)
+                await self._services.second_step.require(req, pending.user)
                 tag = pending.tag
-                ended = await self._end_api_keys(pending.user)  # First, so that no failure leaves them working.
+                ended = await self.end_api_keys(pending.user)  # First, so that no failure leaves them working.
                 await self._set_password(command, pending.user, tag, password)
-                ended += await self._end_api_keys(pending.user)  # A login may have created another until now.
+                ended += await self.end_api_keys(pending.user)  # A login may have created another until now.
             self._services.outbox.post(pending.address, "changed", language, keys=", ".join(ended))
             await self._confirmed(client, pending)
             return tag
 
         return self._services.devices.issue(await codes.once(asked, set_password))
 
-    async def change_password(self, req: Request, user: bytes, old: str, new: str, language: Language) -> User:
-        """Sets a new password and ends every login. Raises Refused, Unavailable."""
-        check_strength(new)
-        account, known = await self.prove(user, old), await self.user(user)
-        await self._set_password(derive_id(req, user), user, account.tag, new)
+    async def change_password(
+        self, req: Request, user: bytes, old: str, new: str, refresh_token: str, language: Language
+    ) -> User:
+        """Sets a new password and ends every login. A first one takes a new login instead of the `old` one.
+
+        Raises Refused, Unavailable.
+        """
+        known = await self.user(user)
+        check_strength(new, known.email)
+        if refresh_token and not await self.has_password(user):
+            await self.require_full_login(req)
+            await self.require_fresh(user, refresh_token)
+        else:
+            await self.prove(user, old)
+        await self._set_password(derive_id(req, user), user, self._tag(known.email), new)
         self._services.outbox.post(known.email, "changed", language, keys="")
         return known
 
-    async def _end_api_keys(self, user: bytes) -> list[str]:
+    async def end_api_keys(self, user: bytes) -> list[str]:
         """Revokes the user's keys, also those created a moment ago at another node. Returns their names."""
         await self._services.position.ask_majority()
         keys = await self._ask(api_keys.of_user, user)
@@ -380,6 +403,26 @@ class Accounts:
         if not password:
             raise Refused("LoginNotFresh", f"log in again and ask within {FRESH_S // 60} minutes, or send the password")
         await self.prove(user, password)
+
+    async def require_fresh(self, user: bytes, refresh_token: str) -> None:
+        """Raises Refused(LoginNotFresh) unless this is the newest token of a login that has just begun."""
+        if not await self._services.refresh_tokens.is_login(user, refresh_token, FRESH_S):
+            raise Refused("LoginNotFresh", f"log in again, and ask within {FRESH_S // 60} minutes")
+
+    async def require_full_login(self, req: Request) -> None:
+        """Refuses a login that is only for voting, or has ended. Without a role, its access token would go on."""
+        bearer = req.context.bearer
+        if bearer.voting:
+            raise Refused("OnlyForVoting", "this login is only for voting: sign in without `voting`")
+        if not await self._services.refresh_tokens.is_listed(bearer.user, bearer.login):
+            raise Refused("InvalidToken", "this login has ended: sign in again")
+
+    async def account_of(self, user: bytes) -> queries.AccountRow:
+        """Returns the account that a token names. Raises Refused(InvalidToken)."""
+        account = await self._ask(queries.account_by_user, user)
+        if account is None:
+            raise erased()
+        return account
 
     # -- looking
 

@@ -7,7 +7,7 @@ from falcon.asgi import Request, Response
 
 from ...mail.address import normal_address
 from ...mail.letter import Language, choose_language
-from ..plumbing.describe import route
+from ..plumbing.describe import SECOND_STEP_REFUSALS, route
 from ..plumbing.fields import AccessToken, DeviceToken, MailedChallenge, SignInElection, TokenLifetime, TokenType
 from ..plumbing.parse import B64, Input, Text, doc, matching
 from ..services import Routes, Services
@@ -60,8 +60,11 @@ class NewPassword(Input, frozen=True):
 
 
 class PasswordChange(Input, frozen=True):
-    old_password: Text
     new_password: Text
+    old_password: Text = ""
+    refresh_token: Annotated[
+        Text, doc("For a first password: that of a login which is less than five minutes old, and not only for voting.")
+    ] = ""
 
 
 class RefreshBody(Input, frozen=True):
@@ -109,14 +112,15 @@ class AccountRoutes(Routes):
         super().__init__(services)
         self._accounts = Accounts(services)
 
-    def _tokens(self, user: User, refresh_token: str, *, voting: bool) -> TokenSet:
+    def _tokens(self, user: User, refresh_token: str, *, voting: bool, second_step_at: int) -> TokenSet:
         tokens = self._services.tokens
         device = self._services.devices.issue(self._services.deps.vault.address_tag(user.email))
-        access_token = tokens.issue(user.id, login_of(refresh_token), voting=voting)
+        access_token = tokens.issue(user.id, login_of(refresh_token), voting=voting, second_step_at=second_step_at)
         return TokenSet(access_token, refresh_token, "Bearer", tokens.lifetime_s, user, device, voting)
 
-    async def _begin_login(self, user: User, *, voting: bool = False) -> TokenSet:
-        return self._tokens(user, await self._services.refresh_tokens.issue(user.id, voting=voting), voting=voting)
+    async def _begin_login(self, user: User, second_step_at: int, *, voting: bool = False) -> TokenSet:
+        token = await self._services.refresh_tokens.issue(user.id, voting=voting, second_step_at=second_step_at)
+        return self._tokens(user, token, voting=voting, second_step_at=second_step_at)
 
 
 class Auth(AccountRoutes):
@@ -181,7 +185,7 @@ class Auth(AccountRoutes):
         "POST /api/auth/otp/verify",
         "anyone",
         "CodeExpired WrongCode AddressTaken PasswordNeeded ProviderNeeded WrongCredentials TooLarge "
-        "IdempotencyKeyReused Overloaded",
+        f"IdempotencyKeyReused Overloaded {SECOND_STEP_REFUSALS}",
         appends=True,
         limited=True,
         example={"challenge": "PasteTheChallengeHere000", "code": "123456"},
@@ -191,14 +195,15 @@ class Auth(AccountRoutes):
         """Enter the mailed code, and get tokens."""
         client = await self._accounts.take_turn(req)
         asked = Asked(body.challenge, body.code, req.get_header("Idempotency-Key"))
-        user = await self._accounts.enter(client, asked, body.password, voting=body.voting)
-        return await self._begin_login(user, voting=body.voting)
+        user, second_step_at = await self._accounts.enter(req, client, asked, body.password, voting=body.voting)
+        return await self._begin_login(user, second_step_at, voting=body.voting)
 
     @route("POST /api/auth/refresh", "anyone", "InvalidToken")
     async def refresh(self, body: RefreshBody) -> TokenSet:
         """Trade a refresh token for new tokens."""
         bearer, token = await self._services.refresh_tokens.rotate(body.refresh_token)
-        return self._tokens(await self._accounts.user(bearer.user, voting=bearer.voting), token, voting=bearer.voting)
+        user = await self._accounts.user(bearer.user, voting=bearer.voting)
+        return self._tokens(user, token, voting=bearer.voting, second_step_at=bearer.second_step_at)
 
     @route("POST /api/auth/logout", "anyone")
     async def logout(self, body: RefreshBody) -> None:
@@ -215,7 +220,7 @@ class Auth(AccountRoutes):
     @route(
         "POST /api/auth/password/reset",
         "anyone",
-        "CodeExpired WrongCode WeakPassword UnknownUser TooLarge IdempotencyKeyReused Overloaded",
+        f"CodeExpired WrongCode WeakPassword TooLarge IdempotencyKeyReused Overloaded {SECOND_STEP_REFUSALS}",
         appends=True,
         limited=True,
         private_body=True,
@@ -227,21 +232,26 @@ class Auth(AccountRoutes):
         """
         client = await self._accounts.take_turn(req)
         asked = Asked(body.challenge, body.code, req.get_header("Idempotency-Key"))
-        return Device(await self._accounts.reset(client, asked, body.password, language_of(req)))
+        return Device(await self._accounts.reset(req, client, asked, body.password, language_of(req)))
 
     @route(
         "POST /api/auth/password/change",
         "user",
-        "WrongCredentials WeakPassword UnknownUser Overloaded",
+        "WrongCredentials LoginNotFresh WeakPassword UnknownUser Overloaded",
         appends=True,
         limited=True,
         private_body=True,
     )
     async def change_password(self, req: Request, resp: Response, user: bytes, body: PasswordChange) -> TokenSet:
-        """Set a new password with the old one."""
+        """Set a new password with the old one, or a first password.
+
+        This ends all logins of the account, and begins a new one. API keys go on working.
+        """
         await self._accounts.limit(req, resp)
-        old, new = body.old_password, body.new_password
-        return await self._begin_login(await self._accounts.change_password(req, user, old, new, language_of(req)))
+        owner = await self._accounts.change_password(
+            req, user, body.old_password, body.new_password, body.refresh_token, language_of(req)
+        )
+        return await self._begin_login(owner, req.context.second_step_at)
 
     @route("GET /api/auth/me", "user", by_api_key=True)
     async def me(self, req: Request, user: bytes) -> User:

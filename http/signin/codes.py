@@ -33,8 +33,11 @@ RUNNING_S = 20
 AGAIN_S = 60
 """How many seconds the same request may be sent again with its Idempotency-Key."""
 SHORT, LONG = 6, 12
-FOR_NOW = ("PasswordNeeded", "ProviderNeeded", "WrongCredentials", "TooManyRequests", "Overloaded", "Unavailable")
-"""After these refusals the same code can be used again: later, or with the right password."""
+FOR_NOW = (
+    *("PasswordNeeded", "WrongCredentials", "WeakPassword", "SecondStepNeeded", "WrongSecondStep", "ProviderNeeded"),
+    *("TooManyRequests", "Overloaded", "Unavailable"),
+)
+"""After these refusals the same code can be used again: later, or with the right password or second step."""
 
 _OF_LINK = "code:link:"
 

@@ -14,7 +14,7 @@ import msgspec
 from falcon.asgi import Request, Response
 
 from ...ledger.store.vault import VaultError
-from ..plumbing.describe import route
+from ..plumbing.describe import SECOND_STEP_REFUSALS, route
 from ..plumbing.limits import Gate
 from ..plumbing.parse import B64, Input, Text, doc
 from ..plumbing.problems import Refused
@@ -106,7 +106,7 @@ class Organisation(AccountRoutes):
         "POST /api/auth/provider/finish",
         "anyone",
         "NoProvider SignInExpired SignInCancelled ProviderDown ProviderFailed AddressNotVerified AddressTaken "
-        "PasswordNeeded WrongCredentials InvalidToken TooLarge Overloaded",
+        f"PasswordNeeded WrongCredentials InvalidToken TooLarge Overloaded {SECOND_STEP_REFUSALS}",
         appends=True,
         limited=True,
         private_body=True,
@@ -122,12 +122,14 @@ class Organisation(AccountRoutes):
         await self._accounts.take_turn(req)
         password = None if asked.voting else body.password
         user = await self._accounts.enter_proven(client, address, password, only_members=only_members)
+        second_step_at = 0 if asked.voting else await self._services.second_step.require(req, user)
         if await self._redis.ttl(name) > AGAIN_S:  # Redis 6 has no EXPIRE with LT.
             await self._redis.expire(name, AGAIN_S)
         if asked.allow_code:
             await self._accounts.allow_code(address)
         log.info("provider accepted", extra={"user": user.hex()})
-        return await self._begin_login(await self._accounts.user(user, voting=asked.voting), voting=asked.voting)
+        owner = await self._accounts.user(user, voting=asked.voting)
+        return await self._begin_login(owner, second_step_at, voting=asked.voting)
 
     def _ticket(self, body: Returned) -> _Ticket:
         """The sign-in that this is the provider's yes to. Raises Refused."""

@@ -15,7 +15,7 @@ from ...projections.elections import queries
 from ...voting import commands as c
 from ...voting.election.accounts import ROLES
 from ..plumbing.describe import route
-from ..plumbing.parse import B64, Input, Text, one_of
+from ..plumbing.parse import B64, Input, Text, doc, one_of
 from ..plumbing.problems import Refused
 from ..services import derive_id
 from .accounts import User
@@ -45,6 +45,7 @@ class UserRole(msgspec.Struct, frozen=True):
 
 class RoleHolders(msgspec.Struct, frozen=True):
     users: list[User]
+    without_second_step: Annotated[list[B64], doc("The ids of those of them who have no authenticator app.")]
 
 
 class Roles(AccountRoutes):
@@ -52,7 +53,9 @@ class Roles(AccountRoutes):
     async def role_holders(self) -> RoleHolders:
         """Everybody who has a role, in the order of their addresses."""
         users = [await self._accounts.user(one) for one in await self._ask(people.role_holders)]
-        return RoleHolders(sorted(users, key=lambda user: user.email))
+        users.sort(key=lambda user: user.email)
+        protected = set(await self._ask(people.with_second_step))
+        return RoleHolders(users, [user.id for user in users if user.id not in protected])
 
     @route(
         "POST /api/roles",

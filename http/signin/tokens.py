@@ -55,6 +55,8 @@ class Bearer(NamedTuple):
     One `by_code` has no account: its `user` names the key of a voting code. Nor has one `by_link`: its `user` names an
     election and a voter, and its `login` is the generation of the personal link. The `login` of one
     `by_trustee_link` is the election that the link is for.
+
+    `second_step_at` is the entry with the authenticator app whose step the login has passed, or 0.
     """
 
     user: bytes
@@ -63,6 +65,7 @@ class Bearer(NamedTuple):
     by_code: bool = False
     by_link: bool = False
     by_trustee_link: bool = False
+    second_step_at: int = 0
 
     @property
     def has_account(self) -> bool:
@@ -92,6 +95,7 @@ class AccessTokens:
         by_code: bool = False,
         by_link: bool = False,
         by_trustee_link: bool = False,
+        second_step_at: int = 0,
     ) -> str:
         now, scope = int(time()), BY_LINK if by_link else BY_CODE if by_code else VOTING if voting else ""
         scope = BY_TRUSTEE_LINK if by_trustee_link else scope
@@ -106,6 +110,7 @@ class AccessTokens:
             "typ": "access",
             **({"sid": b64(login)} if login else {}),
             **({"scope": scope} if scope else {}),
+            **({"second_step_at": second_step_at} if second_step_at else {}),
         }
         return jwt.encode(claims, key.private, algorithm=jwk["alg"], headers={"kid": jwk["kid"]})
 
@@ -134,7 +139,7 @@ class AccessTokens:
             scope, login = claims.get("scope"), unb64(str(claims.get("sid", "")))
             user = unb64(str(claims["sub"]), 2 * USER_BYTES if scope == BY_LINK else USER_BYTES)
             bearer = Bearer(user, login, scope == VOTING, scope == BY_CODE, scope == BY_LINK, scope == BY_TRUSTEE_LINK)
-            return bearer, int(claims["exp"])
+            return bearer._replace(second_step_at=int(claims.get("second_step_at", 0))), int(claims["exp"])
         except (jwt.InvalidTokenError, ValueError) as error:
             raise Refused("InvalidToken", "the access token is wrong or too old") from error
 
@@ -160,29 +165,31 @@ def _jwk(public: Ed25519PublicKey | RSAPublicKey) -> dict[str, str]:
 # one hidden (`_hide`), and for how many ms an answer may have been lost. Returns the next token, hidden. If the last
 # answer was lost, returns the same one again.
 _ROTATE = """
-local kept = redis.call('HMGET', KEYS[1], 'token', 'user', 'ends', 'before', 'hidden', 'used', 'scope')
+local kept = redis.call('HMGET', KEYS[1], 'token', 'user', 'ends', 'before', 'hidden', 'used', 'scope', 'second_step')
 local left = tonumber(kept[3] or 0) - tonumber(ARGV[4])
 if not kept[1] or left <= 0 then return {'unknown'} end
 if kept[1] ~= ARGV[1] then
     if kept[4] == ARGV[1] and tonumber(ARGV[4]) - tonumber(kept[6]) <= tonumber(ARGV[6]) then
         redis.call('HDEL', KEYS[1], 'before', 'hidden')
-        return {'rotated', kept[2], kept[5], kept[7]}
+        return {'rotated', kept[2], kept[5], kept[7], kept[8]}
     end
     return {'reused'}
 end
 redis.call('HSET', KEYS[1], 'token', ARGV[2], 'used', ARGV[4], 'before', ARGV[1], 'hidden', ARGV[5])
 redis.call('PEXPIRE', KEYS[1], math.min(tonumber(ARGV[3]), left))
-return {'rotated', kept[2], ARGV[5], kept[7]}
+return {'rotated', kept[2], ARGV[5], kept[7], kept[8]}
 """
 
 
 # KEYS: the user's logins, if all of them end: in one step, so that a login which begins meanwhile is not missed. ARGV:
-# for how many seconds an access token may still come, and the one login that ends otherwise.
+# for how many seconds an access token may still come, and one login. With KEYS it is spared, and without it ends.
 _END = """
 for _, family in ipairs(KEYS[1] and redis.call('SMEMBERS', KEYS[1]) or {ARGV[2]}) do
-    if redis.call('DEL', 'session:' .. family) == 1 then redis.call('SET', 'ended:' .. family, 1, 'EX', ARGV[1]) end
+    if not KEYS[1] or family ~= ARGV[2] then
+        if redis.call('DEL', 'session:' .. family) == 1 then redis.call('SET', 'ended:' .. family, 1, 'EX', ARGV[1]) end
+        if KEYS[1] then redis.call('SREM', KEYS[1], family) end
+    end
 end
-if KEYS[1] then redis.call('DEL', KEYS[1]) end
 """
 ENDED_S = 3600
 """For so long it is remembered that a login was ended: longer than its access tokens last."""
@@ -203,12 +210,13 @@ class RefreshTokens:
         self._redis, self._lifetime_ms, self._most_ms = redis, lifetime_s * 1000, most_s * 1000
         self._rotate, self._end = redis.register_script(_ROTATE), redis.register_script(_END)
 
-    async def issue(self, user: bytes, *, voting: bool = False) -> str:
+    async def issue(self, user: bytes, *, voting: bool = False, second_step_at: int = 0) -> str:
         """Begins a login and returns its first refresh token."""
         family, secret = secrets.token_bytes(FAMILY_BYTES), secrets.token_bytes(SECRET_BYTES)
         async with self._redis.pipeline(transaction=True) as pipe:
             now = _now_ms()
             kept: dict[Any, Any] = {"token": sha256(secret).digest(), "user": user, "ends": now + self._most_ms}
+            kept |= {"second_step": second_step_at} if second_step_at else {}
             pipe.hset(_family(family), mapping={**kept, "began": now, "used": now, "scope": VOTING if voting else ""})
             pipe.pexpire(_family(family), min(self._lifetime_ms, self._most_ms))
             pipe.sadd(_sessions(user), family.hex())
@@ -229,9 +237,10 @@ class RefreshTokens:
             raise Refused("InvalidToken", "the token was used before: this login has been ended")
         if outcome != b"rotated" or not await self.is_listed(rest[0], family):
             raise Refused("InvalidToken", "the refresh token is wrong or too old")
-        user, hidden, scope = rest
+        user, hidden, scope, second_step_at = rest
         await self._redis.pexpire(_sessions(user), self._lifetime_ms)
-        return Bearer(user, family, scope == VOTING.encode()), b64(family + _hide(hidden, secret))
+        bearer = Bearer(user, family, scope == VOTING.encode(), second_step_at=int(second_step_at or 0))
+        return bearer, b64(family + _hide(hidden, secret))
 
     async def is_listed(self, user: bytes, family: bytes) -> bool:
         """A full Redis may drop the list of a user's logins. A login that nobody could end any more does not count."""
@@ -254,6 +263,10 @@ class RefreshTokens:
         shown = sha256(secret).digest()
         is_new = shown == newest or (shown == before and _now_ms() - int(used or 0) < LOST_MS)
         return is_new and await self.is_listed(user, family)
+
+    async def began_within(self, login: bytes, seconds: int) -> bool:
+        began = await self._redis.hget(_family(login), "began")
+        return began is not None and _now_ms() - int(began) < seconds * 1000
 
     async def was_ended(self, login: bytes, user: bytes) -> bool:
         """Whether somebody ended this login lately. False without Redis: then admins are needed most."""
@@ -290,10 +303,10 @@ class RefreshTokens:
         await self._end(args=[ENDED_S, family.hex()])
         return True
 
-    async def revoke_all(self, user: bytes) -> None:
-        """Ends every login of the user, including those that Redis has lost but whose access tokens are still valid."""
+    async def revoke_all(self, user: bytes, spared: bytes = b"") -> None:
+        """Ends the user's logins, including those that Redis has lost but whose access tokens are still valid."""
         await self._redis.set(_all_ended(user), 1, ex=ENDED_S)
-        await self._end(keys=[_sessions(user)], args=[ENDED_S])
+        await self._end(keys=[_sessions(user)], args=[ENDED_S, spared.hex()])
 
 
 def _hide(following: bytes, secret: bytes) -> bytes:

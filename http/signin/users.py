@@ -100,23 +100,65 @@ class SessionView(msgspec.Struct, frozen=True):
     id: B64
     began_at: datetime | None
     used_at: Annotated[datetime | None, doc("When it began, or when its tokens were last renewed.")]
+    is_current: Annotated[bool, doc("It is the login that asks.")]
 
 
 class SessionList(msgspec.Struct, frozen=True):
     sessions: list[SessionView]
 
 
+class SignOut(Input, frozen=True):
+    revoke_api_keys: Annotated[bool, doc("Whoever had one of the logins could have created a key.")] = False
+
+
+class SignOutByAddress(Input, frozen=True):
+    email: Text
+    revoke_api_keys: Annotated[bool, doc("Whoever had one of the logins could have created a key.")] = False
+
+
+class SignedOut(msgspec.Struct, frozen=True):
+    revoked_api_keys: Annotated[list[str], doc("Their names.")]
+
+
 class Sessions(AccountRoutes):
+    async def _sign_out(self, account: queries.AccountRow, *, with_keys: bool, spared: bytes = b"") -> SignedOut:
+        """Ends the logins first, so that none of them can create another key."""
+        await self._accounts.sign_out_everywhere(account.user_id, account.tag, spared)
+        return SignedOut(await self._accounts.end_api_keys(account.user_id) if with_keys else [])
+
+    @route("POST /api/auth/sessions/end-others", "user")
+    async def end_other_sessions(self, req: Request, user: bytes, body: SignOut) -> SignedOut:
+        """End every login of the user but this one.
+
+        Access tokens of people with a role end with it. Others end by themselves, within fifteen minutes.
+        """
+        await self._accounts.require_full_login(req)
+        account = await self._accounts.account_of(user)
+        return await self._sign_out(account, with_keys=body.revoke_api_keys, spared=req.context.bearer.login)
+
+    @route("POST /api/users/sign-out", "admin", "BadAddress UnknownUser", example={"email": "lost-laptop@example.org"})
+    async def sign_user_out(self, req: Request, body: SignOutByAddress) -> SignedOut:
+        """End every login of the account with this address.
+
+        If it is the admin's own, this login goes on. This is a POST, so that the address is in no URL.
+        """
+        tag = self._services.deps.vault.address_tag(normal_address(body.email))
+        if (account := await self._ask(queries.account_by_tag, tag)) is None:
+            raise Refused("UnknownUser", "no account has this address")
+        return await self._sign_out(account, with_keys=body.revoke_api_keys, spared=req.context.bearer.login)
+
     @route("GET /api/auth/sessions", "user")
-    async def sessions(self, user: bytes) -> SessionList:
+    async def sessions(self, req: Request, user: bytes) -> SessionList:
         """Where the user is logged in.
 
         The login that was used last comes first. Addresses and devices are not stored, so they cannot be shown.
         """
         logins = await self._services.refresh_tokens.logins(user)
-        return SessionList(
-            [SessionView(B64(family), to_time(began * 1000), to_time(used * 1000)) for used, began, family in logins]
-        )
+        sessions = [
+            SessionView(B64(login), to_time(began * 1000), to_time(used * 1000), login == req.context.bearer.login)
+            for used, began, login in logins
+        ]
+        return SessionList(sessions)
 
     @route("DELETE /api/auth/sessions", "user")
     async def end_sessions(self, user: bytes) -> None:

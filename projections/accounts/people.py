@@ -1,10 +1,12 @@
 """What a person may do: their roles, and whether an election knows them."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
+from ..db.private import PrivateReader, address_in
 from ..db.rows import BytesArray, Connection, column, first
 from ..elections.committee import ROLES, SEATED, roles_of
-from ..elections.queries import CONCLUDED
+from ..elections.queries import CONCLUDED, account_by_user
 
 
 @dataclass(frozen=True, slots=True)
@@ -14,6 +16,7 @@ class Person:
     erased: bool
     roles: list[str]
     has_drafts: bool
+    second_step_at: int
 
 
 # A user whom this node does not know yet is not erased: the node may be a moment behind.
@@ -23,7 +26,8 @@ select exists (select from users where user_id = %(user)b)
        {ROLES} as roles,
        exists (select from roles where user_id = %(user)b and role = 'organiser')
            and exists (select from elections where organiser = %(user)b and eid is null)
-       or exists (select from elections where {SEATED} and eid is null) as has_drafts"""
+       or exists (select from elections where {SEATED} and eid is null) as has_drafts,
+       coalesce((select max(second_step_at) from accounts where user_id = %(user)b), 0) as second_step_at"""
 
 _USER = "(select user_id from accounts where tag = %(tag)b)"
 _HAS_ROLE = f"cardinality({roles_of(_USER)}) > 0"
@@ -71,6 +75,8 @@ _ENDING_ACCESS = [
     "RoleWithdrawn",
     "TrusteeWithdrawn",
     "ApiKeyRevoked",
+    "SecondStepEnabled",
+    "SecondStepDisabled",
     "CommitteeChanged",
     "TellersChanged",
     "ElectionHandedOver",
@@ -125,3 +131,18 @@ async def role_holders(connection: Connection) -> list[bytes]:
     """Every user who has a role now."""
     query = "select distinct user_id from roles join accounts using (user_id) where withdrawn_at is null"
     return await column(connection, query)
+
+
+async def with_second_step(connection: Connection) -> list[bytes]:
+    """Lists the users who have turned the second step on."""
+    return await column(connection, "select user_id from accounts where second_step_at > 0")
+
+
+async def addresses_of(connection: Connection, private: PrivateReader, users: Iterable[bytes]) -> list[str]:
+    """Returns the users' addresses in order. Those who were erased are left out."""
+    addresses = []
+    for user in users:
+        if account := await account_by_user(connection, user):
+            entries = await private.entries(connection, [account.address_at])
+            addresses.append(address_in(entries.get(account.address_at), account.tag))
+    return sorted(filter(None, addresses))

@@ -28,12 +28,15 @@ from .interruptions import AFTER_RESTORE
 
 @dataclass(frozen=True, slots=True)
 class AccountRow:
-    """An account. The private parts of the entries `address_at` and `password_at` have the address and the password."""
+    """A row of `accounts`. The private parts of the entries that it names have the address and the secrets."""
 
     tag: bytes
     user_id: bytes
     address_at: int
     password_at: int
+    second_step_at: int
+    recovery_codes_at: int
+    used_recovery_codes: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -219,14 +222,18 @@ async def applied(connection: Connection) -> int:
 # -- people
 
 
+_ACCOUNTS = """
+select tag, user_id, address_at, password_at, coalesce(second_step_at, 0) as second_step_at,
+       coalesce(recovery_codes_at, 0) as recovery_codes_at, coalesce(used_recovery_codes, 0) as used_recovery_codes
+from accounts"""
+
+
 async def account_by_tag(connection: Connection, tag: bytes) -> AccountRow | None:
-    query = "select tag, user_id, address_at, password_at from accounts where tag = %b"
-    return await first(connection, AccountRow, query, (tag,))
+    return await first(connection, AccountRow, f"{_ACCOUNTS} where tag = %b", (tag,))
 
 
 async def account_by_user(connection: Connection, user: bytes) -> AccountRow | None:
-    query = "select tag, user_id, address_at, password_at from accounts where user_id = %b"
-    return await first(connection, AccountRow, query, (user,))
+    return await first(connection, AccountRow, f"{_ACCOUNTS} where user_id = %b", (user,))
 
 
 async def tag_of(connection: Connection, anyone: bytes) -> bytes | None:

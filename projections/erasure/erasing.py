@@ -15,6 +15,7 @@ from ...voting.commands import EraseUser
 from ...voting.election.mail import REPEATED
 from ...voting.election.nominations import TEXT_KIND
 from ...voting.election.redaction import REDACTION, CopiedPart, may_redact
+from ...voting.election.second_step import SECOND_STEP_KINDS
 from ...voting.events import EventError, ListedAddress, PrivateErased, person_erased, read_event, read_private
 from ...voting.life_cycle import Status
 from ..db.private import PrivateReader, addresses_in, named_in
@@ -26,7 +27,7 @@ from .retention import kept_until_us
 
 log = logging.getLogger("ballot.rules")
 
-OWN = ("UserRegistered", "PasswordChanged", "TrusteeInvited")
+OWN = ("UserRegistered", "PasswordChanged", "TrusteeInvited", *SECOND_STEP_KINDS)
 ROLLS = ("VotersAdded", "VotersKept", "AddressesKept")
 DRAFTS = ("ElectionDrafted", "ElectionAmended", "AttachmentStored", "NominationsCalled")
 MAIL = ("MailClaimed", "MailReported", "MailBounced")

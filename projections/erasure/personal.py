@@ -25,6 +25,9 @@ where {kinds} and position(%b in public) > 0
 
 
 _PEOPLE = _parts_of("kind in ('UserRegistered', 'PasswordChanged')")
+_SECOND_STEPS = _parts_of(
+    "kind in ('SecondStepEnabled', 'RecoveryCodesRenewed', 'RecoveryCodeUsed', 'SecondStepDisabled')"
+)
 _INVITED = _parts_of("kind = 'TrusteeInvited'")
 _DRAFTS = _parts_of("kind in ('ElectionDrafted', 'ElectionAmended')")
 _CALLS = _parts_of("kind = 'NominationsCalled'")
@@ -94,6 +97,7 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
     found = c.EraseUser(command, tag, [], [], [])
     for user in await column(connection, _ACCOUNT, (tag,)):
         found.parts.extend(await _naming(connection, _PEOPLE, "user", user))
+        found.parts.extend(await _naming(connection, _SECOND_STEPS, "user", user))
         found.organises.extend(await column(connection, _ORGANISED, (user,)))
     for election in await column(connection, _NEVER_HELD, (found.organises,)):
         found.parts.extend(await _naming(connection, _DRAFTS, "election", election))

@@ -6,6 +6,7 @@ import aiohttp
 import pytest
 
 from ballot.ledger.format.base64url import b64
+from tests.support.api.second_step import set_up_app
 from tests.support.coded import Coded
 from tests.support.pages.letters import link_of
 from tests.support.provider import BUTTON, SECRET, running_provider
@@ -173,3 +174,17 @@ async def test_instead_of_codes_a_voter_allows_a_code_for_a_command(pages, provi
         await page.wait_for_selector("text=For 15 minutes")
         assert await flaws(page) == []
     assert (await post(town, 0, "otp/verify", request))["user"]["email"] == email
+
+
+async def test_the_provider_does_not_replace_the_second_step(pages, provider):
+    town = pages.town
+    owner = await town.account(first=2)
+    await town.cluster.grant(owner.email, "organiser")
+    app = await set_up_app(owner)
+    await town.all_applied()
+    assert (await post(town, 0, "provider/finish", await returned(town, provider, owner.email, voting=True)))["voting"]
+    async with pages.at("/manage/#account") as page:
+        await provider.sign_in(page, owner.email)
+        await page.get_by_label("Code from your authenticator app").fill(app.recovery_codes[0])
+        await page.keyboard.press("Enter")
+        await page.wait_for_selector("text=You have 9 recovery codes left")

@@ -40,6 +40,23 @@ def with_api_key(life: Life) -> list[c.Command]:
     ]
 
 
+def with_second_step(life: Life, made: Ledger) -> list[c.Command]:
+    """Records each step, because the next one names its entry."""
+    user, tag = life.user("guarded"), life.tag("guarded")
+    hashes = [bytes(32)]
+    enabling = [life.register("guarded"), c.EnableSecondStep(life.command("on"), user, tag, 0, "A" * 32, hashes)]
+    made.record_all(enabling)
+    basis = made.entries[-1].index
+    renewing = [
+        c.UseRecoveryCode(life.command("use"), user, tag, basis, 0),
+        c.RenewRecoveryCodes(life.command("renew"), user, tag, basis, hashes),
+    ]
+    made.record_all(renewing)
+    disabling = c.DisableSecondStep(life.command("off"), user, tag, made.entries[-1].index, by_operator=False)
+    made.record_all([disabling])
+    return [*enabling, *renewing, disabling]
+
+
 def everything() -> list[c.Command]:
     """Every kind of command, in an order in which each is accepted: all in the life of `Life()`, and the others."""
     other, vote = Life("other"), Vote(Life("meeting"))
@@ -124,7 +141,9 @@ def everything() -> list[c.Command]:
     nominated = filled(Life("filled"), made)
     reissued = corrected_and_passed_on(made)
     made.record_all([offer := offered(1, long_key(4))])
-    return [*commands, *judged, *mixed, *nominated, *reissued, offer, other.erase_user("organiser", made.state)]
+    guarded = with_second_step(Life("second step"), made)
+    erasure = other.erase_user("organiser", made.state)
+    return [*commands, *judged, *mixed, *nominated, *reissued, offer, *guarded, erasure]
 
 
 def tidied(vote: Vote) -> list[c.Command]:

@@ -72,6 +72,7 @@ const GUIDES = {
   home: "/help/guide/organisers",
   archive: "/help/guide/erasing#archive-a-vote-or-a-meeting",
   tidy: "/help/guide/erasing#archive-a-vote-or-a-meeting",
+  account: "/help/guide/account",
   keys: "/help/reference/api#api-keys",
   successor: "/help/guide/organisers#hand-over-to-a-successor",
   start: "/help/guide/organisers#your-first-vote",

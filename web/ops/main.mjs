@@ -13,6 +13,7 @@ import { alarmsOf, membersOf, offsetText, ownFault, readFigures, withSummaries }
 import { Drills } from "./drills.mjs";
 import { Host } from "./host.mjs";
 import { Roles } from "./roles.mjs";
+import { SignOutForm } from "./sign-out.mjs";
 import { Successors } from "./successors.mjs";
 
 const AGAIN_MS = 5000;
@@ -29,6 +30,7 @@ let signIn = new SignIn(shell, begin, "");
 const drills = new Drills(shell);
 const roles = new Roles(shell);
 const successors = new Successors(shell);
+const signOut = new SignOutForm(shell);
 const host = new Host(shell);
 
 async function begin() {
@@ -103,7 +105,7 @@ function view() {
     <h1>${t("ops.title")}</h1>
     ${alarms.length ? alarms : notice({ kind: "good", title: t("ops.well"), text: t("ops.well.about") })}
     <p><a href="/branding/">${t("branding.title")}</a> · <a href="/ops/erase/">${t("erase.person")}</a></p>
-    ${card(host.view(), servers())} ${card(roles.view(), successors.view())} ${card(locks())} ${card(drills.view())}
+    ${card(host.view(), servers())} ${card(roles.view(), successors.view(), signOut.view())} ${card(locks())} ${card(drills.view())}
     <p class="soft small">${t("ops.asof", { time: state.at.toLocaleTimeString(locale()) })}</p>
   `;
 }
@@ -168,7 +170,7 @@ function locks() {
 }
 
 const page = await openConsolePage({
-  areas: ["ops", "branding", "tidying"],
+  areas: ["ops", "account", "branding", "tidying"],
   guide: "/help/run/operations#monitoring",
   wide: true,
   view,

@@ -3,7 +3,7 @@
 import { api } from "../ui/api.mjs";
 import { button, choice, field, notice, table } from "../ui/components.mjs";
 import { linkButton } from "../ui/controls.mjs";
-import { t } from "../ui/i18n.mjs";
+import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { Work } from "../ui/work.mjs";
 
@@ -14,12 +14,16 @@ const isGranted = (role) => role !== "committee";
 export class Roles extends Work {
   /** @type {import("../lib/client/account.mjs").User[]} */
   #users = [];
+  /** @type {string[]} */
+  #withoutSecondStep = [];
   #email = "";
   #role = OFFERED[0];
   #said = "";
 
   async load() {
-    this.#users = (await api.get("/api/roles")).users;
+    const answer = await api.get("/api/roles");
+    this.#users = answer.users;
+    this.#withoutSecondStep = answer.without_second_step ?? [];
   }
 
   /** `work` gives the words for what it did. */
@@ -60,6 +64,7 @@ export class Roles extends Work {
     return html`
       <h2>${t("roles.title")}</h2>
       ${rows.length ? table({ caption: t("roles.now"), columns, rows }) : nothing}
+      ${this.#users.some((user) => this.#isExposed(user)) ? this.#advice() : nothing}
       <form class="column" novalidate @submit=${(event) => this.#give(event)}>
         ${email}
         <fieldset><legend>${t("roles.role")}</legend>${OFFERED.map((role) => this.#offer(role))}</fieldset>
@@ -70,13 +75,27 @@ export class Roles extends Work {
     `;
   }
 
+  /** Tells whether this is an admin without a second step. @param {{id: string, roles: string[]}} user */
+  #isExposed({ id, roles }) {
+    return roles.includes("admin") && this.#withoutSecondStep.includes(id);
+  }
+
+  #advice() {
+    const link = html`<a href="/manage/#account">${t("roles.account")}</a>`;
+    return html`<p class="soft">${parts("roles.no_second_step.about", { link })}</p>`;
+  }
+
   /** Admins do not lock themselves out: another one takes that role. */
   #row(user, role) {
     const isOwn = role === "admin" && user.id === api.user?.id;
     const take = linkButton(t("roles.take"), () => this.#take(user, role));
     const [name, domain] = user.email.split("@");
     const who = html`<bdi translate="no">${name}<wbr />@${domain}</bdi><br /><span class="soft">${t(`roles.${role}`)}</span>`;
-    return [who, isOwn ? t("roles.you") : take];
+    const tag =
+      role === "admin" && this.#isExposed(user)
+        ? html` <span class="tag warn">${t("roles.no_second_step")}</span>`
+        : nothing;
+    return [[who, tag], isOwn ? t("roles.you") : take];
   }
 
   #offer(role) {

@@ -105,6 +105,10 @@ export const KINDS = {
   TieConceded: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, question: uint32, kind: oneOf(["conceded"]), candidates: list(statement, 200), chosen: list(statement, 200), new_vote: truth, reason: statement },
   UnopposedRulingMade: { election: id, by: blob, number: uint32, question: uint32, kind: oneOf(["accepted", "declined", "ineligible", "resigned", "tie"]), candidates: list(statement, 200), chosen: list(statement, 200), new_vote: truth, reason: statement },
   UnopposedRulingTakenBack: { election: id, by: blob, number: uint32, reason: statement },
+  RecoveryCodeUsed: { user: id },
+  RecoveryCodesRenewed: { user: id },
+  SecondStepDisabled: { user: id, by_operator: truth },
+  SecondStepEnabled: { user: id },
   StatementAdded: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: uint32, text: essay },
   ElectionPassedOn: { election: id, organiser: id, by: id },
   TellersChanged: { election: id, by: id, tellers: list(id, 200) },
@@ -320,5 +324,5 @@ export const GROUPS = {
   meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "RollCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],
   mail: ["MailBounced", "MailClaimed", "MailOrdered", "MailReported", "NominationMailUpdated", "RemindersPlanned"],
   records: ["AddressesKept", "ArchiveChanged", "ErasureAsked", "NominationsErased", "PrivateErased", "RecordsKept", "VotersErased", "VotersKept"],
-  servers: ["ApiKeyCreated", "ApiKeyRevoked", "ApiKeyUsed", "BrandingSet", "ClockSetBack", "ClusterRecovered", "ForkAcknowledged", "ForkRecorded", "Genesis", "IdentityKeyEnrolled", "LimitedApiKeyCreated", "MembersAnnounced", "NodeAdded", "NodeKeyRotated", "NodeRemoved", "PagesPublished", "PasswordChanged", "RoleGranted", "RoleWithdrawn", "TermOpened", "TrusteeKeyOffered", "UserRegistered"],
+  servers: ["ApiKeyCreated", "ApiKeyRevoked", "ApiKeyUsed", "BrandingSet", "ClockSetBack", "ClusterRecovered", "ForkAcknowledged", "ForkRecorded", "Genesis", "IdentityKeyEnrolled", "LimitedApiKeyCreated", "MembersAnnounced", "NodeAdded", "NodeKeyRotated", "NodeRemoved", "PagesPublished", "PasswordChanged", "RecoveryCodeUsed", "RecoveryCodesRenewed", "RoleGranted", "RoleWithdrawn", "SecondStepDisabled", "SecondStepEnabled", "TermOpened", "TrusteeKeyOffered", "UserRegistered"],
 };

@@ -48,6 +48,10 @@ export async function openPage(options) {
   if (isSingleFile) addEventListener("click", stayInFile);
   addEventListener("input", ({ target }) => target instanceof HTMLElement && target.dataset.limit && page.update());
   addEventListener("submit", stopAtLongText, { capture: true });
+  api.askSecondStep = async (refusal) => {
+    const [{ askSecondStep }] = await Promise.all([import("./second-step.mjs"), page.learn("second-step")]);
+    return askSecondStep(refusal);
+  };
   meetNodes();
   // After a pause: the page's own module must first have run on, because its view may need what that sets up.
   brandingLoaded.then(() => (branding.name || branding.logo) && setTimeout(() => page.update()));

@@ -28,6 +28,7 @@ from .book import (
 from .mail import REPEATED
 from .messages import Cause, Command, Count, Event, Hash, Id, Number, PrivatePart, Text, read_private
 from .roll import weight_of
+from .second_step import SECOND_STEP_KINDS
 from .topic import Topic
 from .trustees import invitation_of
 
@@ -120,6 +121,7 @@ ERASABLE = frozenset(
         *("MailClaimed", "MailReported", "MailBounced", "ElectionDrafted", "ElectionAmended", "AttachmentStored"),
         *("AgendaWritten", "RemarksWritten", "ExclusionChanged", "HolderInstructed", "ProxyDirected", "HolderAgreed"),
         *("ContestsDirected", "NominationsCalled", "NominationTextStored"),
+        *SECOND_STEP_KINDS,
     )
 )
 
@@ -254,7 +256,7 @@ def _require_every_part(view: View, cmd: EraseUser, account: t.Account | None) -
     if any(part.kind not in ERASABLE for part in cmd.parts):
         raise Denied("MalformedCommand", "a part is not of a person")
     named = {part.index for part in cmd.parts}
-    if account and not {account.address_at, account.password_at} - {0} <= named:
+    if account and not account.private_parts <= named:
         raise Denied("AccountChanged", "the account changed meanwhile: ask again")
     moved = Denied("RollChanged", "the roll's addresses were moved meanwhile: ask again")
     sources = {(roll.election, roll.source) for roll in cmd.rolls}

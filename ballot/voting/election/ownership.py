@@ -21,6 +21,7 @@ from .earlier import VotersKept
 from .erasing import AddressesKept
 from .messages import EventError, UnknownKind, read_event, read_private, without_private
 from .roll import VotersAdded
+from .second_step import AccountPart, SecondStepEvent
 from .trustees import TrusteeInvited
 
 
@@ -63,6 +64,8 @@ def claims(entry: Entry) -> list[Claim]:
             return [Claim(t.Account, (registered.tag,), event.user, registered.address, may_be_new=True)]
         case PasswordChanged() if changed := read_private(entry, PasswordChanged.Private):
             return [Claim(t.Account, (changed.tag,), event.user, None, may_be_new=False)]
+    if isinstance(event, SecondStepEvent) and (part := read_private(entry, AccountPart)):
+        return [Claim(t.Account, (part.tag,), event.user, None, may_be_new=False)]
     return []
 
 

@@ -38,6 +38,12 @@ export class Account {
   occasion = () => ({});
   /** Called when the nodes no longer renew the login. @type {(user: User) => void} */
   onEnded = () => {};
+  /**
+   * Gives a code from the account's authenticator app, or a recovery code, when a request needs one. After a wrong one,
+   * it is called with the refusal. An empty answer, or the same again, gives up.
+   * @type {(error?: Refused) => Promise<string> | string}
+   */
+  askSecondStep = () => "";
 
   /**
    * @param {string[]} nodes Their addresses; the first that answers is asked.
@@ -164,10 +170,16 @@ export class Account {
     return this.#signedIn(await this.post("/api/local/organiser", { token, email }));
   }
 
-  /** Ends the login, here and at the nodes. */
-  async leave() {
+  /** Takes the login that the nodes began in place of this one. Other tabs follow, and keep what is typed there. */
+  replaceLogin(tokens) {
+    this.keep.save(null, true);
+    this.#signedIn(tokens);
+  }
+
+  /** Ends the login, here and at the nodes. @param {boolean} [comesBack] Its user is about to sign in again. */
+  async leave(comesBack = false) {
     const login = this.keep.load();
-    this.keep.save(null);
+    this.keep.save(null, comesBack);
     const body = JSON.stringify({ refresh_token: login?.refresh });
     const headers = { "Content-Type": "application/json" };
     if (login?.refresh && !login.link) await send(this.nodes, "/api/auth/logout", { method: "POST", headers, body });
@@ -198,6 +210,20 @@ export class Account {
    * @param {RequestInit} [options] Such as a `signal` for what takes long.
    */
   async ask(method, path, body, more = {}, options = {}) {
+    let code = "";
+    for (;;) {
+      try {
+        return await this.#sendSignedIn(method, path, body, code ? { ...more, "Second-Step": code } : more, options);
+      } catch (error) {
+        if (!["SecondStepNeeded", "WrongSecondStep"].includes(error.refusal)) throw error;
+        const answer = encodeURI((await this.askSecondStep(code ? error : undefined))?.replace(/\s/g, "") ?? "");
+        if (!answer || answer === code) throw error;
+        code = answer;
+      }
+    }
+  }
+
+  async #sendSignedIn(method, path, body, more, options) {
     try {
       return await this.#send(method, path, body, more, options);
     } catch (error) {

@@ -107,10 +107,12 @@ export class Ballot {
   /**
    * Logs in with a password and a mailed code. This login has the account's roles.
    * @param {string} email @param {string} password @param {AskCode} askCode
+   * @param {AskCode} [askSecondStep] Gives a code from the account's authenticator app, or a recovery code.
    * @returns {Promise<User>}
    */
-  async login(email, password, askCode) {
+  async login(email, password, askCode, askSecondStep) {
     this.#beginLogin();
+    if (askSecondStep) this.account.askSecondStep = askSecondStep;
     const challenge = await this.account.askCodeWithPassword(email, password);
     return enterCode(askCode, (code) => this.account.enter(challenge, code));
   }
