@@ -18,13 +18,12 @@ from ..client.organiser import Organiser
 from ..client.voter import NotReady
 from ..replay.options import as_json
 from .prompts import (
-    ask_code,
-    ask_second_step,
     ask_secret,
     ca_option,
     nodes_option,
     password_option,
     secret_file,
+    terminal_account,
     with_options,
 )
 from .voter_wallet import Wallet, held
@@ -68,14 +67,14 @@ async def sitting(
             raise NotReady(missing if api_key else "which node, and who are you? Say it once: --node URL --email YOU")
         tls = ssl.create_default_context(cafile=ca) if ca else None
         async with Connections(nodes, tls=tls) as connections:
-            api = Api(connections, ask_second_step=ask_second_step)
+            account = terminal_account(connections, email or "")
+            api = account.api
             if api_key:
                 api.bearer = api_key
                 if (nodes, ca) != (known.nodes, known.ca):
                     wallet.keep(nodes=nodes, ca=ca)
                 yield Sitting(Organiser(api), api, connections, wallet)
                 return
-            account = Account(api, email or "", "", ask_code)
             await _sign_in(account, wallet, password_file)
             wallet.keep(nodes=nodes, ca=ca, email=email, login=account.kept)
             staying = asyncio.create_task(account.stay(lambda: wallet.keep(login=account.kept)))

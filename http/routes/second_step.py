@@ -16,6 +16,7 @@ from ...voting.election.second_step import RECOVERY_CODES
 from ..plumbing.describe import route
 from ..plumbing.parse import Input, Text, doc
 from ..plumbing.problems import Refused
+from ..services import Services
 from ..signin.accounts import FRESH_S
 from ..signin.auth import AccountRoutes, TokenSet, language_of
 from ..signin.authenticator import compact, matching_step, new_recovery_codes, new_secret, recovery_hash, setup_uri
@@ -26,8 +27,8 @@ SETUP_S = 1800
 
 
 class AccountSecurity(msgspec.Struct, frozen=True):
-    has_password: bool
-    has_second_step: bool
+    has_password: Annotated[bool, doc("Without one, a mailed code signs in alone.")]
+    has_second_step: Annotated[bool, doc("It has an authenticator app.")]
     recovery_codes_left: Annotated[int, doc("0 without a second step.")]
     is_login_fresh: Annotated[bool, doc("This login is new enough to set a first password, or a first second step.")]
 
@@ -58,6 +59,11 @@ class _PendingSetup(msgspec.Struct, frozen=True, array_like=True):
 
 
 class SecondStepRoutes(AccountRoutes):
+    def __init__(self, services: Services) -> None:
+        super().__init__(services)
+        self._redis = services.deps.logins or services.deps.redis
+        self._vault = services.deps.vault
+
     @route("GET /api/auth/security", "user")
     async def account_security(self, req: Request, user: bytes) -> AccountSecurity:
         """How the user's account is protected."""
@@ -74,18 +80,13 @@ class SecondStepRoutes(AccountRoutes):
     async def set_up_second_step(self, req: Request, user: bytes, body: SetupRequest) -> AppSetup:
         """Get the secret for a new authenticator app.
 
-        Nothing changes until its first code is sent, with the same login and within half an hour. To replace an app,
-        send one of its codes, or a recovery code, as `Second-Step`.
+        Nothing changes until its first code is sent, with the same login and within half an hour. Until then, this
+        gives the same secret again. To replace an app, send one of its codes, or a recovery code, as `Second-Step`.
         """
         account = await self._own_account(req, user)
-        if account.second_step_at:
-            await self._services.second_step.require_code(req, account)
-        else:
-            await self._accounts.require_fresh(user, body.refresh_token)
-        setup = _PendingSetup(new_secret(), account.recovery_codes_at)
-        name = self._setup_name(req)
-        deps = self._services.deps
-        await deps.redis.set(name, deps.vault.seal(msgspec.msgpack.encode(setup), name.encode()), ex=SETUP_S)
+        setup = await self._pending_setup(req)
+        if setup is None or setup.basis != account.recovery_codes_at:
+            setup = await self._begin_setup(req, account, body.refresh_token)
         issuer = (await self._ask(current_branding)).name or urlsplit(self._settings.site).hostname or "Ballot Ledger"
         return AppSetup(setup.secret, setup_uri(setup.secret, issuer, (await self._accounts.user(user)).email))
 
@@ -98,6 +99,8 @@ class SecondStepRoutes(AccountRoutes):
         """
         account = await self._own_account(req, user)
         setup = await self._pending_setup(req)
+        if setup is None:
+            raise Refused("CodeExpired", "no app is being set up, or that took too long: begin again")
         step = matching_step(setup.secret, compact(body.code), time())
         if step is None:
             raise Refused("WrongCode", "this is not the new app's present code: check the phone's clock")
@@ -149,12 +152,22 @@ class SecondStepRoutes(AccountRoutes):
     def _setup_name(self, req: Request) -> str:
         return self._services.limits.name("app setup", req.context.bearer.login.hex())
 
-    async def _pending_setup(self, req: Request) -> _PendingSetup:
+    async def _begin_setup(self, req: Request, account: AccountRow, refresh_token: str) -> _PendingSetup:
+        if account.second_step_at:
+            await self._services.second_step.require_code(req, account)
+        else:
+            await self._accounts.require_fresh(req, refresh_token)
+        setup = _PendingSetup(new_secret(), account.recovery_codes_at)
         name = self._setup_name(req)
-        sealed = await self._services.deps.redis.get(name)
+        await self._redis.set(name, self._vault.seal(msgspec.msgpack.encode(setup), name.encode()), ex=SETUP_S)
+        return setup
+
+    async def _pending_setup(self, req: Request) -> _PendingSetup | None:
+        name = self._setup_name(req)
+        sealed = await self._redis.get(name)
         if not isinstance(sealed, bytes):
-            raise Refused("CodeExpired", "no app is being set up, or that took too long: begin again")
-        return msgspec.msgpack.decode(self._services.deps.vault.open(sealed, name.encode()), type=_PendingSetup)
+            return None
+        return msgspec.msgpack.decode(self._vault.open(sealed, name.encode()), type=_PendingSetup)
 
     async def _after_change(self, req: Request, account: AccountRow, change: str, second_step_at: int) -> TokenSet:
         """Mails the owner the phrase `change`, ends her logins and begins a new one."""

@@ -144,7 +144,8 @@ class Access:
         if req.context.api_key:
             roles = req.context.roles = [role for role in roles if role in ("organiser", COMMITTEE)]
         current_roles.set(roles)
-        if roles and bearer.login and await self._services.refresh_tokens.was_ended(bearer.login, bearer.user):
+        ends_at_once = roles or person.second_step_at
+        if ends_at_once and bearer.login and await self._services.refresh_tokens.was_ended(bearer.login, bearer.user):
             raise Refused("InvalidToken", "this login was ended")
         if operation.who == "organiser" and election and await self._is_seated(req, operation, election):
             return

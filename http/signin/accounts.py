@@ -34,6 +34,7 @@ from .access import erased
 from .codes import ENTER, RESET, Asked, Asker, Pending, Use, wrong_code
 from .passwords import check_strength, prehash
 from .provider import RETURN_PATH
+from .tokens import login_of
 
 log = logging.getLogger("ballot.auth")
 
@@ -349,8 +350,7 @@ class Accounts:
         known = await self.user(user)
         check_strength(new, known.email)
         if refresh_token and not await self.has_password(user):
-            await self.require_full_login(req)
-            await self.require_fresh(user, refresh_token)
+            await self.require_fresh(req, refresh_token)
         else:
             await self.prove(user, old)
         await self._set_password(derive_id(req, user), user, self._tag(known.email), new)
@@ -404,9 +404,12 @@ class Accounts:
             raise Refused("LoginNotFresh", f"log in again and ask within {FRESH_S // 60} minutes, or send the password")
         await self.prove(user, password)
 
-    async def require_fresh(self, user: bytes, refresh_token: str) -> None:
-        """Raises Refused(LoginNotFresh) unless this is the newest token of a login that has just begun."""
-        if not await self._services.refresh_tokens.is_login(user, refresh_token, FRESH_S):
+    async def require_fresh(self, req: Request, refresh_token: str) -> None:
+        """Refuses unless the request's own login has just begun, is not for voting, and has this newest token."""
+        await self.require_full_login(req)
+        bearer = req.context.bearer
+        is_fresh = await self._services.refresh_tokens.is_login(bearer.user, refresh_token, FRESH_S)
+        if not (is_fresh and login_of(refresh_token) == bearer.login):
             raise Refused("LoginNotFresh", f"log in again, and ask within {FRESH_S // 60} minutes")
 
     async def require_full_login(self, req: Request) -> None:

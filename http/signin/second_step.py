@@ -20,6 +20,7 @@ from ...projections.elections import queries
 from ...voting import commands as c
 from ...voting.election.second_step import RecoveryPart, SecondStepEnabled
 from ..plumbing.describe import SECOND_STEP_HEADER
+from ..plumbing.limits import Guesses
 from ..plumbing.problems import Refused
 from .authenticator import APP_CODE, DRIFT_STEPS, STEP_S, compact, matching_step, recovery_hash
 from .tokens import Bearer
@@ -43,11 +44,15 @@ return 1
 
 
 class SecondStep:
-    """An app's codes are used up in Redis, so that admins can sign in while there is no leader."""
+    """An app's codes are used up in Redis, so that admins can sign in while there is no leader.
+
+    `redis` is the one that keeps the logins, and so survives the restart of a single host.
+    """
 
     def __init__(self, services: Services, redis: Redis) -> None:
         self._services = services
         self._redis = redis
+        self._guesses = Guesses(redis, services.deps.otp_key, services.settings.limits)
         self._use_step = redis.register_script(_USE_STEP)
 
     async def admit(self, req: Request, bearer: Bearer, second_step_at: int) -> None:
@@ -105,14 +110,14 @@ class SecondStep:
         if step is None:
             raise _wrong_code(account)
         if not await self.use_step(part.secret, step):
-            await services.guesses.take_back(guess)
+            await self._guesses.take_back(guess)
             raise Refused("WrongSecondStep", "this code was used before: wait for the next", cause="app_code_used")
-        await services.guesses.right(guess)
+        await self._guesses.right(guess)
 
     async def _count_guess(self, account: queries.AccountRow) -> list[str]:
         """Counts for each secret anew. The refusal is no 429, after which clients would only wait."""
         try:
-            return await self._services.guesses.begin_app_code(f"{b64(account.user_id)} {account.second_step_at}")
+            return await self._guesses.begin_app_code(f"{b64(account.user_id)} {account.second_step_at}")
         except Refused as error:
             minutes = -(-int(error.headers["Retry-After"]) // 60)
             detail = f"too many wrong codes: use a recovery code, or try again in {minutes} min"

@@ -281,18 +281,19 @@ class RefreshTokens:
         with suppress(Refused):
             await self._end(args=[ENDED_S, login_of(token).hex()])
 
-    async def logins(self, user: bytes) -> list[tuple[int, int, bytes]]:
+    async def logins(self, user: bytes, second_step_at: int = 0) -> list[tuple[int, int, bytes]]:
         """(used, began, family) of the user's logins, the one used last first. The times are ms since 1970. The family
-        names the login and opens nothing.
+        names the login and opens nothing. A login with roles that has passed another second step is left out.
         """
         found = []
         for name in cast(set[bytes], await self._redis.smembers(_sessions(user))):
             family = bytes.fromhex(name.decode())
-            began, used = await self._redis.hmget(_family(family), ["began", "used"])
+            fields = ["began", "used", "scope", "second_step"]
+            began, used, scope, passed = await self._redis.hmget(_family(family), fields)
             if began is None or used is None:
                 # It has expired.
                 await self._redis.srem(_sessions(user), name)
-            else:
+            elif scope or int(passed or 0) == second_step_at:
                 found.append((int(used), int(began), family))
         return sorted(found, reverse=True)
 

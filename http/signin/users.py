@@ -153,7 +153,7 @@ class Sessions(AccountRoutes):
 
         The login that was used last comes first. Addresses and devices are not stored, so they cannot be shown.
         """
-        logins = await self._services.refresh_tokens.logins(user)
+        logins = await self._services.refresh_tokens.logins(user, req.context.second_step_at)
         sessions = [
             SessionView(B64(login), to_time(began * 1000), to_time(used * 1000), login == req.context.bearer.login)
             for used, began, login in logins

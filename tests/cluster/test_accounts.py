@@ -1,9 +1,11 @@
 """Accounts over real HTTP on three nodes: sessions end when they must, guessing is bounded, nobody is locked out."""
 
 import asyncio
+import time
 from typing import Any
 
 import aiohttp
+import pyotp
 import pytest
 
 from ballot.client.account import Account
@@ -11,6 +13,7 @@ from ballot.client.api import Api
 from ballot.http.deps import LIMITS
 from ballot.ledger.format.base64url import b64
 from tests.support.api.accounts import NEW, begun, post
+from tests.support.api.second_step import PATH, set_up_app
 from tests.support.town import PASSWORD, Town, refusal
 
 pytestmark = pytest.mark.cluster
@@ -199,3 +202,13 @@ async def test_a_code_sent_again_under_its_idempotency_key_is_answered_again_and
         assert (await post(town, node, "password/reset", entry, Idempotency_Key="one")).status == 200
     other = await post(town, 1, "password/reset", entry | {"password": NEW + "!"}, Idempotency_Key="one")
     assert other.json["refusal"] == "IdempotencyKeyReused"
+
+
+async def test_a_code_of_the_second_step_works_once_on_all_nodes(town):
+    owner = await town.account()
+    app = await set_up_app(owner)
+    await town.caught_up(owner)
+    next_code = pyotp.TOTP(app.secret).at(time.time(), 1)
+    for code in (next_code, app.recovery_codes[0]):
+        requests = (town.ask("POST", f"{PATH}/setup", owner, {}, node, Second_Step=code) for node in range(3))
+        assert sorted(told.status for told in await asyncio.gather(*requests)) == [200, 403, 403]

@@ -12,7 +12,6 @@ from click.testing import CliRunner
 from ballot.cli import main
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.people import trustee_cli
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.schemes.blind.commands import trustee_key
 from ballot.schemes.blind.voting.trustee import enrolment_message
@@ -59,7 +58,7 @@ class Stage:
             arguments += ["--genesis", self.town.cluster.genesis.hash.hex()]
         typed = "\n".join([PASSPHRASE, PASSPHRASE] if command == "keygen" else [PASSPHRASE, PASSWORD, "y"]) + "\n"
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(trustee_cli, "ask_code", code)
+            patch.setattr("ballot.people.prompts.ask_code", code)
             patch.setattr(trustee_key, "BCRYPT_ROUNDS", 1)
             done = await asyncio.to_thread(CliRunner().invoke, main, arguments, input=typed)
         assert done.exit_code == 0, (done.output, done.exception)

@@ -13,6 +13,7 @@ from tests.support.mail import read, text_of
 HEAD = Letterhead("Ruderclub „Reiher“ 123456 e. V.", "Выборы 市長 $title ${x} <b>654321", "Sue, sue@club.example")
 VALUES = {
     "keys": "Nightly <b>list",
+    "change": "It is <b>on.",
     "predecessor": "sue@example.org",
     "successor": "tom@example.org",
     "place": "The boathouse",

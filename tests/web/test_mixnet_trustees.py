@@ -12,7 +12,6 @@ from playwright.async_api import expect
 
 from ballot.cli import main
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.people import trustee_cli
 from tests.stories.console import confirm_the_fingerprint, download, open_vote
 from tests.stories.console import review as review_draft
 from tests.stories.people import confirm, press, says
@@ -224,7 +223,7 @@ async def test_trustees_who_come_apart_use_commands_and_pages_and_count_only_one
     town, voter = club.town, await club.town.voter()
     name = await club.draft(voter.account.email)
     election = unb64(name)
-    monkeypatch.setattr(trustee_cli, "ask_code", town.postbox.code)
+    monkeypatch.setattr("ballot.people.prompts.ask_code", town.postbox.code)
     ada, bo, cy = (Terminal(town, name, tmp_path, one) for one in ("Ada", "Bo", "Cy"))
     await town.organiser.amend(election, {"scheme": "mixnet"})
     for trustee in (ada, bo, cy):

@@ -22,7 +22,10 @@ export function directionSentence(question, direction) {
   const sentences = given.map((answer) =>
     "marks" in answer
       ? t("holder.advice.ballot", { answer: answerLine(answer) })
-      : t("holder.advice.question", { answer: answerLine(answer, direction.answer && question), question: answer.subject }),
+      : t("holder.advice.question", {
+          answer: answerLine(answer, direction.answer && question),
+          question: answer.subject,
+        }),
   );
   return sentences.join(" · ");
 }

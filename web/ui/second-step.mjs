@@ -6,6 +6,9 @@ import { button, field } from "./components.mjs";
 import { plainDigits, t } from "./i18n.mjs";
 import { html, render } from "./vendor/lit-html.js";
 
+/** The client would give up if it got the refused code again. */
+let lastCode = "";
+
 /**
  * Returns what is typed, or "" if the reader gives up.
  * @param {import("../lib/client/nodes.mjs").Refused} [refusal] Of the last code.
@@ -17,7 +20,9 @@ export function askSecondStep(refusal) {
   let code = "";
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    if (code) dialog.close(code);
+    if (!code || (refusal && code === lastCode)) return dialog.querySelector("input")?.select();
+    lastCode = code;
+    dialog.close(code);
   };
   const input = field({
     name: "second-step",
@@ -25,7 +30,7 @@ export function askSecondStep(refusal) {
     hint: t("second_step.lost"),
     autocomplete: "one-time-code",
     error: refusal ? explain(refusal).text : "",
-    onInput: (value) => (code = plainDigits(value).trim()),
+    onInput: (value) => (code = plainDigits(value).replace(/\s/g, "")),
   });
   const content = html`<h2 id="second-step-title">${t("second_step.title")}</h2>
     <form novalidate @submit=${submit}>

@@ -136,7 +136,7 @@ async def test_an_admin_gives_a_role_to_an_address_that_has_no_account_yet(town:
 
 async def test_the_command_sets_a_forgotten_password(town: Town, monkeypatch: pytest.MonkeyPatch) -> None:
     account = await town.account(password=True)
-    monkeypatch.setattr("ballot.people.password_cli.ask_code", town.postbox.code)
+    monkeypatch.setattr("ballot.people.prompts.ask_code", town.postbox.code)
     words = ["password", "--node", town.line.urls[0], "--email", account.email, "--password-file", "-"]
     done = await asyncio.to_thread(CliRunner().invoke, main, words, NEW)
     assert done.exit_code == 0, done.output

@@ -5,6 +5,7 @@ import re
 import subprocess
 import sys
 from contextlib import closing
+from unittest.mock import patch
 
 import pytest
 from click.testing import CliRunner
@@ -19,6 +20,7 @@ from ballot.http.app import OPERATIONS
 from ballot.http.plumbing.parse import Input
 from ballot.http.signin.auth import TokenSet
 from ballot.http.signin.tokens import RefreshTokens
+from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import b64
 from ballot.node.recover import describe_second_steps
 from ballot.replay import terminal
@@ -74,8 +76,8 @@ async def test_turning_it_on_needs_a_new_login_mails_and_ends_the_other_logins(t
     owner, _ = await organiser(town)
     laptop = await town.account(owner.email)
     key = script(town, await create(owner))
-    with monkeypatch.context() as patch:
-        patch.setattr("ballot.http.signin.accounts.FRESH_S", 0)
+    with monkeypatch.context() as patches:
+        patches.setattr("ballot.http.signin.accounts.FRESH_S", 0)
         assert await refusal(set_up_app(owner, clock)) == "LoginNotFresh"
     assert await refusal(owner.api.ask("POST", PATH, {"code": "123456"})) == "CodeExpired"
     await owner.api.ask("POST", f"{PATH}/setup", {"refresh_token": owner.refresh_token})
@@ -132,8 +134,8 @@ async def test_no_login_without_it_gets_further_than_a_voter_on_any_route(town, 
     owner, draft = await organiser(town)
     await town.cluster.grant(owner.email, "admin")
     older = await town.account(owner.email)
-    with monkeypatch.context() as patch:
-        patch.setattr(RefreshTokens, "revoke_all", lambda *_: asyncio.sleep(0))
+    with monkeypatch.context() as patches:
+        patches.setattr(RefreshTokens, "revoke_all", lambda *_: asyncio.sleep(0))
         await set_up_app(owner, clock)
     await older.refresh()
     mailbox = other_device(town, owner)
@@ -234,6 +236,31 @@ async def test_replacing_renewing_and_turning_off_each_need_a_code(town, clock):
     assert (await town.audit()).passed
 
 
+async def test_an_interrupted_move_goes_on_without_another_code(town, clock):
+    owner, app = await guarded(town, clock)
+    first = await town.ask("POST", f"{PATH}/setup", owner, {}, Second_Step=app.recovery_codes[0])
+    assert (await owner.api.ask("POST", f"{PATH}/setup")).json() == first.json
+
+
+async def test_a_new_login_for_voting_does_not_make_an_old_one_new(town):
+    owner = await town.account()
+    phone = other_device(town, owner)
+    await phone.sign_in(voting=True)
+    proof = {"refresh_token": phone.refresh_token}
+    assert await refusal(owner.api.ask("POST", f"{PATH}/setup", proof)) == "LoginNotFresh"
+    change = owner.api.ask("POST", "/api/auth/password/change", proof | {"new_password": NEW})
+    assert await refusal(change) == "LoginNotFresh"
+
+
+async def test_with_it_a_login_ends_at_once_even_without_a_role(town, clock):
+    trustee = await town.account()
+    app = await set_up_app(trustee, clock)
+    laptop = other_device(town, trustee, app.ask)
+    await laptop.sign_in()
+    await trustee.api.ask("POST", "/api/auth/sessions/end-others", {})
+    assert await refusal(laptop.api.ask("DELETE", "/api/auth/sessions")) == "InvalidToken"
+
+
 async def test_the_leader_refuses_a_change_that_was_checked_against_an_older_state(town, clock):
     owner, _ = await guarded(town, clock)
     tag = town.cluster.nodes[0].settings.vault().address_tag(owner.email)
@@ -245,8 +272,14 @@ async def test_the_leader_refuses_a_change_that_was_checked_against_an_older_sta
     ]
     with closing(town.cluster.nodes[0].client()) as client:
         for command in commands:
-            assert command.since == 9
             assert (await client.submit(c.encode_command(command))).refusal == "AccountChanged"
+
+
+async def test_it_cannot_be_turned_on_while_an_older_node_would_not_ask_for_it(town, clock):
+    owner = await town.account()
+    with patch.object(ClusterVersion, "of", return_value=8):
+        assert await refusal(set_up_app(owner, clock)) == "UpgradeNeeded"
+    assert not (await owner.api.ask("GET", "/api/auth/security")).json()["has_second_step"]
 
 
 async def test_the_operator_turns_it_off_which_ends_the_logins_that_passed_it(town, clock):
@@ -266,6 +299,7 @@ async def test_the_operator_turns_it_off_which_ends_the_logins_that_passed_it(to
     assert await refusal(owner.me()) == "InvalidToken"
     await owner.sign_in()
     assert owner.roles == ["organiser"]
+    assert len((await owner.api.ask("GET", "/api/auth/sessions")).json()["sessions"]) == 1
     assert f"Error: {owner.email} has no second step" in await asyncio.to_thread(disable, owner.email)
     assert owner.email not in (await describe_second_steps(node.settings))[0]
 

@@ -42,7 +42,7 @@ def line(monkeypatch: pytest.MonkeyPatch) -> Iterator[TrusteeLine]:
         return "123456"
 
     monkeypatch.setattr(trustee_cli, "Connections", lambda urls, tls: line)
-    monkeypatch.setattr(trustee_cli, "ask_code", code)
+    monkeypatch.setattr("ballot.people.prompts.ask_code", code)
     yield line
 
 

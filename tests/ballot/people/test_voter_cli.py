@@ -61,7 +61,7 @@ def line(monkeypatch: pytest.MonkeyPatch) -> Iterator[VoterLine]:
         return "123456"
 
     monkeypatch.setattr(voter_booth, "Connections", lambda urls, tls: line)
-    monkeypatch.setattr(voter_booth, "ask_code", code)
+    monkeypatch.setattr("ballot.people.prompts.ask_code", code)
     monkeypatch.setattr("ballot.client.voter.rsa.generate", lambda bits: key("ballot0"))
     yield line
 

@@ -10,7 +10,6 @@ from click.testing import CliRunner
 
 from ballot.cli import main
 from ballot.client import code_file
-from ballot.people import organising, voter_session
 from ballot.people.election_file import EXAMPLE
 from ballot.people.voter_wallet import Wallet
 
@@ -90,6 +89,5 @@ def club(town, tmp_path, monkeypatch):
 
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(code_file, "ROUNDS", 1)
-    for module in (organising, voter_session):
-        monkeypatch.setattr(module, "ask_code", mailed)
+    monkeypatch.setattr("ballot.people.prompts.ask_code", mailed)
     return Club(town, tmp_path)

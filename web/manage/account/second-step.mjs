@@ -73,6 +73,7 @@ export class SecondStepSection {
       await api.accessToken(); // A renewal would replace the refresh token.
       this.#setup = await api.post(`${PATH}/setup`, { refresh_token: api.refreshToken });
       this.#firstCode = "";
+      await this.#screen.load(); // A recovery code may have been used.
     });
     if (isBegun) this.#dialog.open();
   }
