@@ -20,6 +20,7 @@ from ...voting.definitions.moment import from_time
 from ...voting.meetings.attendance import periods
 from ...voting.meetings.presence import Presence, all_members, entitled_members, presence
 from ...voting.remarks import Remarks
+from ...voting.vote_links import Lineage
 from ..plumbing.parse import B64, doc
 from ..services import Services
 from ..signin.permissions import meeting_row, own_election
@@ -35,10 +36,17 @@ class HeldVote(msgspec.Struct, frozen=True):
     represented: Annotated[int, doc("How many of the entitled were there by proxy.")] = 0
 
 
+class ByElectionView(msgspec.Struct, frozen=True):
+    id: Annotated[B64, doc("That of its newest attempt, which may have been dropped or annulled.")]
+    vote: Annotated[B64, doc("The id of the vote that left the seats open.")]
+    question: Annotated[int, doc("The number of that vote's question, or of its unopposed position after those.")]
+
+
 class MinutesView(msgspec.Struct, frozen=True):
     meeting: MeetingView
     attended: Annotated[int, doc("How many members ever came.")]
     held: Annotated[list[HeldVote], doc("Every vote that was opened, in that order, also a cancelled one.")]
+    by_elections: list[ByElectionView]
 
 
 class RemarksView(msgspec.Struct, frozen=True):
@@ -74,7 +82,17 @@ async def minutes_view(services: Services, req: Request, user: bytes, election: 
             await _held(services, connection, meeting, row, proxied[row.election]) for row in votes if row.definition
         ]
         came = await meetings.attendance(connection, election)
-    return MinutesView(view, sum(not person.guest for person in came), held)
+    return MinutesView(view, sum(not person.guest for person in came), held, _by_elections(view))
+
+
+def _by_elections(meeting: MeetingView) -> list[ByElectionView]:
+    lineage = Lineage([bytes(vote.id) for vote in meeting.votes])
+    return [
+        ByElectionView(B64(by_election), vote.id, number)
+        for vote in meeting.votes
+        for number in range(len(vote.questions) + len(vote.unopposed) + len(vote.vacancies))
+        for by_election in lineage.by_elections(bytes(vote.id), number)
+    ]
 
 
 async def representations(

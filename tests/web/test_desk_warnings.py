@@ -67,4 +67,24 @@ async def test_a_by_election_takes_over_the_seat_of_a_rejected_candidate(town, c
         await page.get_by_role("textbox", name="Option 1").fill("Di")
         await press(page, "Put it on the agenda")
         await expect(page.locator(".now")).to_contain_text("Di")
-    assert (await open_business(committee, meeting))["vacancies"] == []
+        assert (await open_business(committee, meeting))["vacancies"] == []
+        by_election = Vote(committee, (await committee.ask("GET", f"/meetings/{meeting}"))["votes"][-1]["id"])
+        await by_election.open()
+        await by_election.count(0)
+        await page.goto(page.url.replace("/room", "/minutes"))
+        await expect(page.locator(".decisions dd").first).to_contain_text("A by-election followed")
+        await look(page, "by-election-minutes")
+
+
+async def test_a_ruling_that_is_made_elsewhere_is_pointed_out_in_the_open_dialog(town, console):
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    item = await committee.add_vote(meeting, contests=[contest("Chair", "Xena", "Yan", rules={"ties": "decide"})])
+    await item.open()
+    await item.count({"Xena": 3, "Yan": 3})
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await press(page, "Record how the tie was decided")
+        await item.post("/rulings", kind="tie", candidates=["Xena", "Yan"], chosen=["Yan"], reason="By lot.")
+        await expect(page.get_by_role("dialog")).to_contain_text("Somebody has changed the decision")
+        await look(page, "ruling-outdated")

@@ -59,7 +59,7 @@ export class Desk extends Work {
   #saving = Promise.resolve();
 
   /**
-   * @param {{update: () => void, turn: () => void, learn: (area: string) => Promise<void>, help: object}} page
+   * @param {{update: () => void, turn: () => void, help: object}} page
    * @param {() => void} onSignedOut
    */
   constructor(page, onSignedOut) {

@@ -160,6 +160,7 @@ const page = await openConsolePage({
     "results",
     "keys",
     "tidying",
+    "account",
   ],
   wide: true,
   view,

@@ -56,7 +56,7 @@ async def test_an_item_takes_nominations_after_its_lone_candidate_declines(commi
     await committee.ask("POST", f"/meetings/{meeting}/end", {})
     minutes = await minutes_text(committee.town.organiser, unb64(meeting))
     assert ("without a vote: Di." if len(names) == 1 else "Di is elected") in minutes
-    assert "He moves away." in minutes
+    assert minutes.index("Yan stood unopposed.") < minutes.index("He moves away.")
     assert "stays open" not in minutes
     assert "taken off the agenda" not in minutes
 

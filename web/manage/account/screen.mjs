@@ -34,7 +34,6 @@ export class Screen extends Component {
       api.get("/api/auth/security"),
       api.get("/api/auth/sessions"),
       mayDraft() ? api.get("/api/api-keys") : { keys: [] },
-      this.desk.page.learn("account"),
     ]);
     this.security = security;
     this.otherLogins = sessions.filter((login) => !login.is_current);

@@ -2,6 +2,7 @@
 // What a meeting has decided: the minutes to print, who was present, and the way to each result and to the check.
 
 import { positionsOf } from "../../lib/statements/index.mjs";
+import { phrase } from "../../lib/statements/model.mjs";
 import { inNumberedOrder } from "../../meeting/order.mjs";
 import { api } from "../../ui/api.mjs";
 import { storiesOf, summary } from "../../ui/charts.mjs";
@@ -30,6 +31,24 @@ const LISTED = 100;
 const isWhole = ({ meeting, held: votes }) =>
   meeting.state === "ended" &&
   votes.every(({ results }) => results.final || results.annulled || results.status === "cancelled");
+
+/**
+ * Says so in a decision's verdict if a by-election took over its open seats.
+ * @param {{decision?: import("#api").Schemas["Decision"], statements: import("../../lib/statements/model.mjs").Statement[]}} row
+ * @param {Record["by_elections"]} byElections
+ */
+function withByElection(row, byElections) {
+  const isFollowed = row.decision?.rounds?.some((round) =>
+    byElections.some(({ vote, question }) => vote === round.election && question === round.question),
+  );
+  if (!isFollowed) return row;
+  const statements = row.statements.map((statement) =>
+    statement.role === "verdict"
+      ? { ...statement, more: [...statement.more, phrase("chair.by_election.held")] }
+      : statement,
+  );
+  return { ...row, statements };
+}
 
 export class Screen extends Component {
   /** @type {Record | null} */
@@ -103,7 +122,7 @@ export class Screen extends Component {
   }
 
   /** With or without a vote, in the order of the agenda. @param {Record} record */
-  #decisions({ meeting, held: votes }) {
+  #decisions({ meeting, held: votes, by_elections: links = [] }) {
     const order = inNumberedOrder(meeting.agenda?.items ?? []).map(({ id }) => id);
     const counted = votes.filter(({ results }) => results.tally && !results.annulled);
     // A first round's decision covers its further rounds.
@@ -121,6 +140,10 @@ export class Screen extends Component {
         action: at === own.length - 1 ? this.withoutVote.form(vote) : nothing,
       }));
     });
-    return decided.length || positions.length ? summary(decided, positions) : nothing;
+    const places = [...decided, ...positions].map(({ place }) => place);
+    const byElections = links.filter(({ id }) => places.includes(order.indexOf(id)));
+    /** @param {any} row */
+    const completed = (row) => withByElection(row, byElections);
+    return places.length ? summary(decided.map(completed), positions.map(completed)) : nothing;
   }
 }

@@ -51,6 +51,8 @@ export class Rulings {
   /** What would change, in sentences. Null until it was asked for. @type {unknown} */
   #preview = null;
   #isRecorded = false;
+  /** The decision has changed under the open dialog, which may now offer another ruling. */
+  #isOutdated = false;
 
   /** @param {import("../desk.mjs").Desk} desk @param {() => Promise<unknown>} reload Reads the results again. */
   constructor(desk, reload) {
@@ -62,6 +64,7 @@ export class Rulings {
 
   open = () => {
     this.#isRecorded = false;
+    this.#isOutdated = false;
     this.dialog.open();
   };
 
@@ -109,6 +112,7 @@ export class Rulings {
       this.#isRecorded = false;
     }
     if (isOther || results.decision_version !== this.#version) this.#preview = null;
+    if (!isOther && results.decision_version !== this.#version) this.#isOutdated = this.dialog.isOpen;
     this.#election = election;
     this.#version = results.decision_version;
   }
@@ -120,7 +124,8 @@ export class Rulings {
       contests.find(({ id }) => id === this.#entry.values.question) ?? contests.find(isTied) ?? contests[0];
     /** @type {[string, string][]} */
     const titles = contests.map(({ id, text }) => [id, text]);
-    return html`${results.decision ? nothing : html`<p class="hint">${t("cause.result_final")}</p>`}
+    return html`${this.#isOutdated && !this.desk.problem ? notice({ kind: "warn", text: t("rulings.outdated") }) : nothing}
+      ${results.decision ? nothing : html`<p class="hint">${t("cause.result_final")}</p>`}
       ${titles.length > 1 ? this.#select("question", "question", contest.id, titles) : nothing}
       ${this.#form(results, contest.rulings)}`;
   }
