@@ -131,7 +131,7 @@ export class SecondStepSection {
   recoveryCodes() {
     if (!this.#recoveryCodes.length) return null;
     const { page } = this.#screen.desk;
-    const heading = t("account.codes.file", { email: api.user?.email, site: location.host });
+    const heading = t("account.codes.file", { email: api.user?.email ?? "", site: location.host });
     const save = () =>
       saveFile("recovery-codes.txt", [heading, "", ...this.#recoveryCodes, ""].join("\n"), "text/plain");
     const done = () => {

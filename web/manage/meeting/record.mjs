@@ -34,8 +34,8 @@ const isWhole = ({ meeting, held: votes }) =>
 
 /**
  * Says so in a decision's verdict if a by-election took over its open seats.
- * @param {{decision?: import("#api").Schemas["Decision"], statements: import("../../lib/statements/model.mjs").Statement[]}} row
- * @param {Record["by_elections"]} byElections
+ * @template {{decision?: import("#api").Schemas["Decision"], statements: import("../../lib/statements/model.mjs").Statement[]}} Row
+ * @param {Row} row @param {Record["by_elections"]} byElections @returns {Row}
  */
 function withByElection(row, byElections) {
   const isFollowed = row.decision?.rounds?.some((round) =>
@@ -142,8 +142,8 @@ export class Screen extends Component {
     });
     const places = [...decided, ...positions].map(({ place }) => place);
     const byElections = links.filter(({ id }) => places.includes(order.indexOf(id)));
-    /** @param {any} row */
-    const completed = (row) => withByElection(row, byElections);
-    return places.length ? summary(decided.map(completed), positions.map(completed)) : nothing;
+    const stories = decided.map((story) => withByElection(story, byElections));
+    const unopposed = positions.map((position) => withByElection(position, byElections));
+    return places.length ? summary(stories, unopposed) : nothing;
   }
 }
