@@ -1,7 +1,7 @@
 """Decides who must pass an account's second step, and checks the code in the header `Second-Step`.
 
 A login with roles passes it when it begins, and its tokens name the entry with the app's secret. They count only while
-that entry is the account's, so no login outlives a change, whatever Redis or a lagging node has missed.
+that entry is the account's. So turning it on or off, or replacing the app, also ends a login that Redis has missed.
 """
 
 from __future__ import annotations
