@@ -72,7 +72,9 @@ async def test_a_by_election_takes_over_the_seat_of_a_rejected_candidate(town, c
         await by_election.open()
         await by_election.count(0)
         await page.goto(page.url.replace("/room", "/minutes"))
-        await expect(page.locator(".decisions dd").first).to_contain_text("A by-election followed")
+        await expect(page.locator(".decisions dd").first).to_have_text(
+            "Yan is not elected. A by-election followed in this meeting."
+        )
         await look(page, "by-election-minutes")
 
 

@@ -2,7 +2,7 @@
 // What a meeting has decided: the minutes to print, who was present, and the way to each result and to the check.
 
 import { positionsOf } from "../../lib/statements/index.mjs";
-import { phrase } from "../../lib/statements/model.mjs";
+import { phrase, state } from "../../lib/statements/model.mjs";
 import { inNumberedOrder } from "../../meeting/order.mjs";
 import { api } from "../../ui/api.mjs";
 import { storiesOf, summary } from "../../ui/charts.mjs";
@@ -26,6 +26,8 @@ import { held, heldList } from "./votes.mjs";
 
 /** A node leaves a longer list of who was present out of the minutes, unless it is asked for. */
 const LISTED = 100;
+/** As in `ballot/reports/statements/minutes.py`. */
+const OPEN_SEATS = /^(charts\.seats?\.open|decision\.no_candidate)/;
 
 /** @param {Record} record */
 const isWhole = ({ meeting, held: votes }) =>
@@ -33,7 +35,7 @@ const isWhole = ({ meeting, held: votes }) =>
   votes.every(({ results }) => results.final || results.annulled || results.status === "cancelled");
 
 /**
- * Says so in a decision's verdict if a by-election took over its open seats.
+ * Replaces what a decision says of open seats, if a by-election took them over.
  * @template {{decision?: import("#api").Schemas["Decision"], statements: import("../../lib/statements/model.mjs").Statement[]}} Row
  * @param {Row} row @param {Record["by_elections"]} byElections @returns {Row}
  */
@@ -42,11 +44,11 @@ function withByElection(row, byElections) {
     byElections.some(({ vote, question }) => vote === round.election && question === round.question),
   );
   if (!isFollowed) return row;
-  const statements = row.statements.map((statement) =>
-    statement.role === "verdict"
-      ? { ...statement, more: [...statement.more, phrase("chair.by_election.held")] }
-      : statement,
-  );
+  const statements = row.statements.flatMap((statement) => {
+    const own = [phrase(statement.key, statement.values), ...statement.more].filter(({ key }) => !OPEN_SEATS.test(key));
+    const sentences = statement.role === "verdict" ? [...own, phrase("chair.by_election.held")] : own;
+    return sentences.length ? state(statement.role, statement.topic, ...sentences) : [];
+  });
   return { ...row, statements };
 }
 
