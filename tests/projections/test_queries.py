@@ -94,7 +94,7 @@ async def test_the_applied_index_is_told(connection: Connection) -> None:
 
 
 async def test_an_account_is_found_by_its_address_and_by_its_user(connection: Connection) -> None:
-    ann = queries.AccountRow(b"tag", ANN, 2, 2)
+    ann = queries.AccountRow(b"tag", ANN, 2, 2, 0, 0, 0)
     assert await queries.account_by_tag(connection, b"tag") == ann
     assert await queries.account_by_user(connection, ANN) == ann
     assert await queries.tag_of(connection, ANN) == await queries.tag_of(connection, b"ann here") == b"tag"

@@ -53,8 +53,9 @@ def with_second_step(life: Life, made: Ledger) -> list[c.Command]:
     ]
     made.record_all(renewing)
     disabling = c.DisableSecondStep(life.command("off"), user, tag, made.entries[-1].index, by_operator=False)
-    made.record_all([disabling])
-    return [*enabling, *renewing, disabling]
+    restarting = [disabling, c.EnableSecondStep(life.command("on again"), user, tag, 0, "B" * 32, hashes)]
+    made.record_all(restarting)
+    return [*enabling, *renewing, *restarting]
 
 
 def everything() -> list[c.Command]:
