@@ -208,7 +208,7 @@ async def test_a_code_of_the_second_step_works_once_on_all_nodes(town):
     owner = await town.account()
     app = await set_up_app(owner)
     await town.caught_up(owner)
-    next_code = pyotp.TOTP(app.secret).at(time.time(), 1)
+    next_code = pyotp.TOTP(app.secret).at(int(time.time()) + 30)
     for code in (next_code, app.recovery_codes[0]):
         requests = (town.ask("POST", f"{PATH}/setup", owner, {}, node, Second_Step=code) for node in range(3))
         assert sorted(told.status for told in await asyncio.gather(*requests)) == [200, 403, 403]
