@@ -13,7 +13,7 @@ from ballot.client.api import Api
 from ballot.http.deps import LIMITS
 from ballot.ledger.format.base64url import b64
 from tests.support.api.accounts import NEW, begun, post
-from tests.support.api.second_step import PATH, set_up_app
+from tests.support.api.second_step import set_up_app
 from tests.support.town import PASSWORD, Town, refusal
 
 pytestmark = pytest.mark.cluster
@@ -208,7 +208,12 @@ async def test_a_code_of_the_second_step_works_once_on_all_nodes(town):
     owner = await town.account()
     app = await set_up_app(owner)
     await town.caught_up(owner)
-    next_code = pyotp.TOTP(app.secret).at(int(time.time()) + 30)
-    for code in (next_code, app.recovery_codes[0]):
-        requests = (town.ask("POST", f"{PATH}/setup", owner, {}, node, Second_Step=code) for node in range(3))
+    for next_code in (lambda: pyotp.TOTP(app.secret).at(int(time.time()) + 30), lambda: app.recovery_codes[0]):
+        phones = [Account(Api(town.line), owner.email, "", town.postbox.code) for _ in range(3)]
+        for phone in phones:
+            await phone.sign_in(voting=True)
+        code = next_code()
+        requests = (
+            town.ask("GET", "/api/auth/sessions", phones[node], None, node, Second_Step=code) for node in range(3)
+        )
         assert sorted(told.status for told in await asyncio.gather(*requests)) == [200, 403, 403]
