@@ -263,7 +263,7 @@ class MeetingSheet(MinutesSheet):
         for attempt in self._business.attempts(name):
             yield from note(self._meeting.notes.get(attempt, ""))
             for ruling in self._meeting.departures.get(attempt, ()):
-                yield TextBlock(self.words("minutes.stood", names=", ".join(ruling.candidates)))
+                yield TextBlock(self.words("minutes.stood", names=self.words.join(ruling.candidates)))
                 text = worded(self.words, ruling_statement(ruling))
                 yield TextBlock(self.words("minutes.ruling", time=self.clock(ruling.at), text=text))
             if attempt != name and (vote := self._held.get(attempt)):

@@ -81,8 +81,11 @@ class MinutesSheet(VoteWriter):
         )
 
     def _date(self) -> str:
-        meeting, votes = self.record.meeting, self.record.votes
-        time = meeting.view.began_at if meeting else votes[-1].results.ended if votes else self.record.finished_at
+        record = self.record
+        if record.meeting:
+            time = record.meeting.view.began_at
+        else:
+            time = record.votes[-1].results.ended if record.votes else record.finished_at
         return self.day(time) if time else ""
 
     def section(self, key: str, blocks: Iterable[Block]) -> list[Block]:

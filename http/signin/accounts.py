@@ -347,15 +347,15 @@ class Accounts:
 
         Raises Refused, Unavailable.
         """
-        known = await self.user(user)
-        check_strength(new, known.email)
+        owner = await self.user(user)
+        check_strength(new, owner.email)
         if refresh_token and not await self.has_password(user):
             await self.require_fresh(req, refresh_token)
         else:
             await self.prove(user, old)
-        await self._set_password(derive_id(req, user), user, self._tag(known.email), new)
-        self._services.outbox.post(known.email, "changed", language, keys="")
-        return known
+        await self._set_password(derive_id(req, user), user, self._tag(owner.email), new)
+        self._services.outbox.post(owner.email, "changed", language, keys="")
+        return owner
 
     async def end_api_keys(self, user: bytes) -> list[str]:
         """Revokes the user's keys, also those created a moment ago at another node. Returns their names."""

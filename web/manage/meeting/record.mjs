@@ -45,8 +45,9 @@ function withByElection(row, byElections) {
   );
   if (!isFollowed) return row;
   const statements = row.statements.flatMap((statement) => {
-    const own = [phrase(statement.key, statement.values), ...statement.more].filter(({ key }) => !OPEN_SEATS.test(key));
-    const sentences = statement.role === "verdict" ? [...own, phrase("chair.by_election.held")] : own;
+    const phrases = [phrase(statement.key, statement.values), ...statement.more];
+    const sentences = phrases.filter(({ key }) => !OPEN_SEATS.test(key));
+    if (statement.role === "verdict") sentences.push(phrase("chair.by_election.held"));
     return sentences.length ? state(statement.role, statement.topic, ...sentences) : [];
   });
   return { ...row, statements };
