@@ -2,6 +2,7 @@
 
 import posixpath
 import re
+import tomllib
 from collections.abc import Iterable, Iterator
 from functools import cache
 from html import escape
@@ -15,8 +16,11 @@ from markdown_it.token import Token
 HOME = "/help/"
 FOLDER = Path(__file__).parents[2] / "docs"
 CONTENTS = "README.md"
+MOVED = FOLDER / "moved.toml"
 
 _COMMENT = re.compile(r"^<!--.*-->$", re.MULTILINE)
+_MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
+_SIGNPOST = '<p class="manual-moved" id="{anchor}">This topic has moved to <a href="{address}">{title}</a>.</p>'
 _LAYOUT = """<!doctype html>
 <html lang="en">
   <head>
@@ -38,7 +42,7 @@ _LAYOUT = """<!doctype html>
     <main class="wide manual">
       <h1 id="{anchor}">{title}</h1>
       <nav class="no-print" aria-label="On this page"><ul class="manual-sections">{sections}</ul></nav>
-      <article>{article}</article>
+      <article>{signposts}{article}</article>
     </main>
   </body>
 </html>
@@ -60,8 +64,7 @@ def files() -> dict[str, str]:
 
 def render(path: str, language: str, label: str) -> str:
     """The whole page for a Markdown file. `label`, in the reader's `language`, names the link to the contents."""
-    markdown = MarkdownIt("commonmark", {"html": False}).enable("table")
-    tokens = markdown.parse(_COMMENT.sub("", (FOLDER / path).read_text("utf-8")))
+    tokens = _parse(path)
     for token in tokens:
         if token.children:
             token.children = list(_with_served_links(token.children, path))
@@ -72,7 +75,7 @@ def render(path: str, language: str, label: str) -> str:
         for heading in headings
         if heading.tag == "h2"
     ]
-    _, _, article = markdown.renderer.render(tokens, markdown.options, {}).partition("</h1>")
+    _, _, article = _MARKDOWN.renderer.render(tokens, _MARKDOWN.options, {}).partition("</h1>")
     return _LAYOUT.format(
         title=escape(title.text),
         anchor=title.anchor,
@@ -80,8 +83,32 @@ def render(path: str, language: str, label: str) -> str:
         language=language,
         label=escape(label),
         sections="".join(sections),
+        signposts="".join(_signposts(path)),
         article=_scrollable(article),
     )
+
+
+def _parse(path: str) -> list[Token]:
+    return _MARKDOWN.parse(_COMMENT.sub("", (FOLDER / path).read_text("utf-8")))
+
+
+def _signposts(path: str) -> Iterator[str]:
+    """Yields a link to the new place of each section that has left this page.
+
+    A browser does not send the part of an address after `#`, and the manual runs no script, so it cannot redirect.
+    Instead, the style sheet shows the one link that the address names.
+    """
+    for anchor, destination in tomllib.loads(MOVED.read_text("utf-8")).get(path, {}).items():
+        page, mark, section = destination.partition("#")
+        title = escape(_headings(page)[section])
+        yield _SIGNPOST.format(anchor=anchor, address=_address_of(page) + mark + section, title=title)
+
+
+@cache
+def _headings(path: str) -> dict[str, str]:
+    """Returns the text of the page's headings by their anchors. The empty anchor has the title."""
+    headings = _anchor_headings(_parse(path))
+    return {"": headings[0].text} | {heading.anchor: heading.text for heading in headings}
 
 
 def _address_of(path: str) -> str:

@@ -1,4 +1,4 @@
-"""The tour in docs/reference/api.md runs as it is written, and prints what its comments say."""
+"""The tour in docs/reference/api-tour.md runs as it is written, and prints what its comments say."""
 
 import os
 import re
@@ -20,7 +20,7 @@ pytestmark = [
     pytest.mark.skipif(not (shutil.which("curl") and shutil.which("jq")), reason="the tour needs curl and jq"),
 ]
 
-TOUR = (ROOT / "docs/reference/api.md").read_text().partition("## A tour\n")[2].partition("\n## ")[0]
+TOUR = (ROOT / "docs/reference/api-tour.md").read_text()
 SCRIPT = "".join(re.findall(r"```sh\n(.*?)```", TOUR, re.DOTALL))
 
 

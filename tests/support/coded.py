@@ -1,4 +1,4 @@
-"""An election with voting codes on a town's cluster, request by request as docs/reference/api.md has them."""
+"""An election with voting codes on a town's cluster, request by request as docs/reference/api-codes.md has them."""
 
 import secrets
 import time

@@ -30,9 +30,8 @@ async def test_the_example_of_a_voter_casts_a_ballot(town: Town) -> None:
 
 async def test_the_manuals_organiser_holds_an_election(town: Town) -> None:
     owner, _ = await organiser(town)
-    [example] = re.findall(
-        r"```python\n(.*?)```", (Path(__file__).parents[3] / "docs/reference/api.md").read_text(), re.DOTALL
-    )
+    page = (Path(__file__).parents[3] / "docs/reference/api-elections.md").read_text()
+    [example] = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
     settings = {"SERVER_URL": town.cluster.nodes[0].url, "BALLOT_API_KEY": (await create(owner, "limited"))["key"]}
     printed = await asyncio.to_thread(
         subprocess.check_output, [sys.executable, "-c", example], env=os.environ | settings, text=True
