@@ -1,5 +1,6 @@
 """The commands of the README and of the manual's cluster on one machine do what is said of them."""
 
+import re
 import subprocess
 from pathlib import Path
 
@@ -19,6 +20,11 @@ pytestmark = pytest.mark.demo
 
 def test_every_command_of_these_pages_is_known_here() -> None:
     assert set(COMMANDS) == TESTED
+
+
+def test_the_manual_installs_a_server_with_the_commands_of_the_readme() -> None:
+    installation, *_ = re.findall(r"```sh\n.*?```", (ROOT / "docs/run/hosting.md").read_text(), re.DOTALL)
+    assert installation in (ROOT / "README.md").read_text()
 
 
 @pytest.mark.parametrize("scheme", DEMOS)

@@ -167,7 +167,7 @@ def test_the_pages_of_a_restored_cluster_accept_its_recovery(hosts: Hosts) -> No
 
 def releases_key(machine: Machine, election: bytes, backup: str, key: str) -> bool:
     """Types the manual's commands. False if they say that it is too early."""
-    section = (ROOT / "docs/run/hosting.md").read_text().partition("### Count with a lost host's key")[2]
+    section = (ROOT / "docs/run/three-hosts.md").read_text().partition("## Count with a lost host's key")[2]
     commands = section.split("```")[1].removeprefix("sh")
     filled_in = {
         "/var/lib/ballot-host": str(machine.folder.path),

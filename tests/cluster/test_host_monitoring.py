@@ -30,7 +30,7 @@ main()"""
 
 @contextmanager
 def manuals_caddy(folder, port, node, *, sets_via, status=200, log=subprocess.DEVNULL):
-    manual = (Path(__file__).parents[2] / "docs/run/hosting.md").read_text()
+    manual = (Path(__file__).parents[2] / "docs/run/reverse-proxy.md").read_text()
     [site] = re.findall(r"```caddyfile\n(.*?)```", manual, re.DOTALL)
     site = site.replace(f"{NAME} {{", f"http://:{port} {{\nbind 127.0.0.1").replace("127.0.0.1:8000", node)
     site = site if sets_via else site.replace('header_up Via "1.1 gateway"', "header_up -Via")

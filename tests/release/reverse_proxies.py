@@ -35,6 +35,7 @@ from tests.support.hosting import ADMIN, NAME, outside_world, wait_until
 
 from .machine import ROOT, conclude, isolate, quietly, require, say
 
+MANUAL = ROOT / "docs/run/reverse-proxy.md"
 PHONES = 1000
 LIMIT_S = 240
 NODE_PORT = 8000
@@ -56,7 +57,7 @@ listen bridge
 
 
 def recipes(language):
-    return re.findall(rf"```{language}\n(.*?)```", (ROOT / "docs/run/hosting.md").read_text(), re.DOTALL)
+    return re.findall(rf"```{language}\n(.*?)```", MANUAL.read_text(), re.DOTALL)
 
 
 def configure_nginx(certificate):
@@ -72,7 +73,7 @@ def configure_apache(certificate):
     """Follows the manual, and returns the command that starts Apache."""
     site, limits = recipes("apache")
     Path("/run/lock").mkdir()
-    quietly(re.search(r"`(a2enmod .*?)`", (ROOT / "docs/run/hosting.md").read_text())[1].split())
+    quietly(re.search(r"`(a2enmod .*?)`", MANUAL.read_text())[1].split())
     lines = ["<VirtualHost *:443>", f"ServerName {NAME}", "SSLEngine on", f"SSLCertificateFile {certificate}"]
     Path("/etc/apache2/sites-enabled/ballot.conf").write_text("\n".join([*lines, site, "</VirtualHost>\n"]))
     Path("/etc/apache2/conf-enabled/ballot.conf").write_text(f"ServerName {NAME}\n{limits}")

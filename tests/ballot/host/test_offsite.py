@@ -138,7 +138,7 @@ def test_the_manuals_sftp_remote_takes_the_backups(folder, tmp_path):
     (tmp_path / "key").write_bytes(private)
     public = key.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH)
     (tmp_path / "key.pub").write_bytes(public)
-    manual = (Path(__file__).parents[3] / "docs/run/hosting.md").read_text()
+    manual = (Path(__file__).parents[3] / "docs/run/backups.md").read_text()
     [line] = re.findall("^rclone config create away sftp .*", manual, re.MULTILINE)
     line = line.replace("backup.example.org", f"127.0.0.1 port={port}").replace("/root/.ssh/backup", f"{tmp_path}/key")
     subprocess.run(line, shell=True, check=True, capture_output=True)
