@@ -13,10 +13,10 @@ DASHBOARD: dict[str, Any] = json.loads((ROOT / "deploy/grafana/ballot.json").rea
 
 
 def test_every_alert_has_its_paragraph_and_no_paragraph_is_left_over() -> None:
-    text = (ROOT / "docs/run/operations.md").read_text()
-    assert re.findall(r"^#### (Ballot\w+)$", text, re.MULTILINE) == [rule["alert"] for rule in RULES]
+    text = (ROOT / "docs/run/alerts.md").read_text()
+    assert re.findall(r"^## (Ballot\w+)$", text, re.MULTILINE) == [rule["alert"] for rule in RULES]
     for rule in RULES:
-        assert rule["annotations"]["runbook"] == f"docs/run/operations.md#{rule['alert'].lower()}"
+        assert rule["annotations"]["runbook"] == f"docs/run/alerts.md#{rule['alert'].lower()}"
         assert rule["labels"]["severity"] in ("critical", "warning")
 
 

@@ -109,9 +109,9 @@ def test_every_ballot_variable_of_a_service_is_a_documented_setting_that_the_cod
         if name.startswith("BALLOT_"):
             assert f"| `{name}` |" in documented
             assert re.search(rf'"(BALLOT_)?{name.removeprefix("BALLOT_")}"', code), name
-    operations = (ROOT / "docs/run/operations.md").read_text()
+    guide = (ROOT / "docs/run/swarm.md").read_text()
     for name in set(re.findall(r"\$\{(BALLOT_\w+)", TEXT)):
-        assert f"`{name}`" in operations, name
+        assert f"`{name}`" in guide, name
 
 
 @pytest.mark.parametrize("node", NODES)

@@ -61,7 +61,7 @@ def test_every_route_is_in_the_document_and_everything_in_the_document_is_a_rout
 def test_whatever_only_an_admin_can_do_has_a_page_or_is_in_the_admins_guides(app: Application) -> None:
     root = Path(__file__).parents[3]
     pages = "".join(path.read_text() for path in root.glob("web/**/*.mjs"))
-    guides = "".join((root / "docs/run" / f"{name}.md").read_text() for name in ("admins", "operations"))
+    guides = "".join(path.read_text() for path in root.glob("docs/run/*.md"))
     actions = [operation for operation in app.described if operation.who == "admin" and operation.method != "get"]
     paths = {re.sub(r":b64\(\d+\)", "", operation.path) for operation in actions}
     patterns = {path: re.sub(r"\{\w+\}", r"\\$?\\{[^/]+\\}", path) for path in paths}

@@ -46,6 +46,6 @@ async def test_a_dump_has_no_rows_of_unfinished_work_and_can_be_loaded(monkeypat
 
 
 def test_the_manual_leaves_out_the_same_and_notices_a_failure():
-    manual = (Path(__file__).parents[3] / "docs/run/operations.md").read_text()
+    manual = (Path(__file__).parents[3] / "docs/run/cluster-backups.md").read_text()
     [command] = re.findall(r"set -o pipefail\n(.*pg_dump.*)", manual)
     assert set(LEFT_OUT) <= set(shlex.split(command))
