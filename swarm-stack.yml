@@ -1,4 +1,4 @@
-# Three nodes, each with its own PostgreSQL and volumes, one Redis, a gateway. See docs/run/operations.md.
+# Three nodes, each with its own PostgreSQL and volumes, one Redis, a gateway. See docs/run/swarm.md.
 #
 #   ballot keys init keys --origin vote.example.org
 #   docker node update --label-add ballot=1 HOST        (2 and 3 on the others; ballot_gateway=1 where clients arrive)

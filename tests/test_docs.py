@@ -79,7 +79,9 @@ def code_blocks(pattern, language):
 
 
 def test_the_examples_of_questions_are_valid():
-    questions = [json.loads(block) for block in code_blocks("docs/reference/counting*.md", "json") if '"method"' in block]
+    questions = [
+        json.loads(block) for block in code_blocks("docs/reference/counting*.md", "json") if '"method"' in block
+    ]
     assert questions
     for question in questions:
         check_questions(draft_of(msgspec.convert({"title": "Example", "questions": [question]}, DraftBody)).questions)

@@ -66,7 +66,7 @@ def keys_rotate(folder: Path, kind: str, number: int | None, finish: bool, given
     """Replace one KIND of secret in FOLDER, and print what to do next.
 
     KIND is jwt, otp, data_key, redis, ca, gateway, smtp, tls, postgres or signing. tls, postgres and signing also need
-    the node's NUMBER. docs/run/operations.md says what happens with each of them.
+    the node's NUMBER. docs/run/keys.md says what happens with each of them.
 
     The mail server's password (smtp), or a gateway's certificate from a public authority (gateway --given), must be in
     the file first.

@@ -26,7 +26,7 @@ def drill(names: tuple[str, ...], force: bool, gently: bool, as_json: bool) -> N
     """Break things on purpose in the running cluster, and see whether it survives.
 
     NAME is login, election, vote, signature-rejection, double-vote, lock, failover, clock-skew, unreadable-ballot or
-    scrub; `all` runs each of them. docs/run/operations.md explains them.
+    scrub; `all` runs each of them. docs/run/drills.md explains them.
 
     Run this on a node, with its environment. All nodes need BALLOT_DRILLS=1, and BALLOT_API with the addresses of their
     APIs. Drills leave accounts under @drill.invalid, and elections whose titles begin with "Drill: ".

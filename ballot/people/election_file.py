@@ -37,7 +37,7 @@ class Invited(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class ElectionFile(DraftBody, frozen=True, forbid_unknown_fields=True, kw_only=True):
-    """The fields of POST /api/elections (docs/reference/api.md), and the trustees to invite."""
+    """The fields of POST /api/elections (docs/reference/api-elections.md), and the trustees to invite."""
 
     trustees: Sequence[Invited] = ()
 

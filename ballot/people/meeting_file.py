@@ -13,7 +13,7 @@ from .election_file import Invited, check_trustees, read_json, reading, with_pho
 
 
 class MeetingFile(MeetingBody, frozen=True, forbid_unknown_fields=True, kw_only=True):
-    """The fields of POST /api/meetings (docs/reference/api.md), the agenda, and the trustees to invite."""
+    """The fields of POST /api/meetings (docs/reference/api-meetings.md), the agenda, and the trustees to invite."""
 
     votes: Sequence[VoteBody] = ()
     trustees: Sequence[Invited] = ()

@@ -77,7 +77,7 @@ def follow_command(
     With --witness-key it also signs what it saw, and sends the signature to the servers.
 
     Exit status: 0 all is well, 1 an alarm, 2 wrong command line, 3 no server answered (with --once, or at the first
-    start). docs/reference/audit.md explains each alarm.
+    start). docs/reference/audit-servers.md explains each alarm.
     """
     if not all(map(is_url, urls)):
         raise click.UsageError("a URL must start with http:// or https://")

@@ -31,7 +31,7 @@ NOT_VOID = {
     **dict.fromkeys(("ElectionStartedEarly", "OpeningTakenBack", "DeadlineMoved"), "NotOnCommittee"),
     **dict.fromkeys(("ElectionClosed", "ElectionCancelled", "ElectionGivenUp"), "NotOnCommittee"),
 }
-"""What an audit reports of an entry that counts all the same. docs/reference/security.md says why for each."""
+"""What an audit reports of an entry that counts all the same. docs/reference/security-nodes.md says why."""
 
 
 def disagreement(records: list[Record], report: dict[str, Any]) -> str:

@@ -59,7 +59,7 @@ def test_a_disputed_board_is_said_to_be_of_the_node_that_published_it(log: Elect
 @pytest.mark.parametrize("name", SILENT, ids=slug)
 def test_what_is_said_to_leave_no_trace_leaves_none(name: str, log: ElectionLog) -> None:
     report = audited(SILENT[name](log))
-    assert report.passed, f"{report.findings}: move it to what is detected, also in docs/reference/security.md"
+    assert report.passed, f"{report.findings}: list it as detected, also in docs/reference/security-audit.md"
     assert not any(election.disputed for election in report.elections)
 
 

@@ -1,4 +1,4 @@
-// What no check can show. It stands beside the claims of the check page; docs/reference/security.md has more.
+// What no check can show. It stands beside the claims of the check page; docs/reference/security-audit.md has more.
 
 import { isNamed, schemeOf } from "../lib/scheme/name.mjs";
 import { SCHEMES } from "../schemes/index.mjs";

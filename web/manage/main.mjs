@@ -73,33 +73,33 @@ const GUIDES = {
   archive: "/help/guide/erasing#archive-a-vote-or-a-meeting",
   tidy: "/help/guide/erasing#archive-a-vote-or-a-meeting",
   account: "/help/guide/account",
-  keys: "/help/reference/api#api-keys",
-  successor: "/help/guide/organisers#hand-over-to-a-successor",
+  keys: "/help/reference/api-keys",
+  successor: "/help/guide/committee#hand-over-to-a-successor",
   start: "/help/guide/organisers#your-first-vote",
-  review: "/help/guide/organisers#open-the-vote",
-  sent: "/help/guide/organisers#open-the-vote",
-  summary: "/help/guide/organisers#prepare-a-draft",
-  about: "/help/guide/organisers#prepare-a-draft",
-  questions: "/help/guide/organisers#questions",
+  review: "/help/guide/opening",
+  sent: "/help/guide/opening",
+  summary: "/help/guide/drafts",
+  about: "/help/guide/drafts",
+  questions: "/help/guide/drafts#questions",
   voters: "/help/guide/members",
-  trustees: "/help/guide/organisers#trustees",
-  dates: "/help/guide/organisers#dates-and-a-trial",
-  documents: "/help/guide/organisers#prepare-a-draft",
-  live: "/help/guide/organisers#open-the-vote",
+  trustees: "/help/guide/safeguards#trustees",
+  dates: "/help/guide/drafts#dates-and-a-trial",
+  documents: "/help/guide/drafts",
+  live: "/help/guide/opening",
   letters: "/help/guide/codes",
-  committee: "/help/guide/organisers#a-committee",
+  committee: "/help/guide/committee",
   nominations: "/help/guide/nominations#run-the-nominations",
-  proxies: "/help/guide/members#proxies",
-  paper: "/help/guide/organisers#paper-ballots",
-  results: "/help/guide/organisers#announce-the-result",
-  copy: "/help/guide/organisers#a-second-round-or-a-copy",
+  proxies: "/help/guide/proxies#allow-and-record-proxies",
+  paper: "/help/guide/paper",
+  results: "/help/guide/results",
+  copy: "/help/guide/next-time",
   prepare: "/help/guide/meetings#prepare",
   meeting: "/help/guide/meetings#name-date-and-quorum",
   agenda: "/help/guide/meetings#the-agenda",
   invite: "/help/guide/meetings#invitations",
   room: "/help/guide/meetings#in-the-room",
   minutes: "/help/guide/meetings#afterwards",
-  reuse: "/help/guide/meetings#use-a-meeting-again",
+  reuse: "/help/guide/next-time#use-a-meeting-again",
 };
 
 /** After these refusals, trying again cannot help. */
@@ -293,7 +293,7 @@ async function load({ id, screen, part = "" }, isOvertaken) {
     if (desk.election?.meeting && !desk.meeting && !desk.election.eid)
       return load({ id: desk.election.meeting, screen: "" }, isOvertaken);
     const name = id ? found(id, screen, part) : screen;
-    page.guide = desk.isCorrecting ? "/help/guide/organisers#correct-and-send-again" : (GUIDES[name] ?? GUIDES.home);
+    page.guide = desk.isCorrecting ? "/help/guide/corrections#correct-and-send-again" : (GUIDES[name] ?? GUIDES.home);
     const { Screen } = await { ...SCREENS, ...OF_MEETINGS }[name]();
     const next = new Screen(desk);
     await next.load?.();

@@ -171,7 +171,7 @@ function locks() {
 
 const page = await openConsolePage({
   areas: ["ops", "account", "branding", "tidying"],
-  guide: "/help/run/operations#monitoring",
+  guide: "/help/run/monitoring",
   wide: true,
   view,
 });

@@ -20,7 +20,7 @@ let signIn = null;
 let problem = null;
 const page = await openConsolePage({
   areas: ["manage", "chair", "paper", "codes"],
-  guide: "/help/guide/meetings#tellers",
+  guide: "/help/guide/hands#tellers",
   view,
   isBusy: () => Boolean(station?.desk.busy),
   announcements: () => station?.announcements() ?? [],

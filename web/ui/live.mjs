@@ -1,4 +1,4 @@
-// A meeting as it goes on (docs/reference/api.md, "Meetings"), for as long as the page likes and whatever the network does.
+// A meeting as it goes on (docs/reference/api-meetings.md), for as long as the page likes and whatever the network does.
 
 import { send, serverSentEvents } from "../lib/client/nodes.mjs";
 import { api, Refused } from "./api.mjs";

@@ -9,7 +9,7 @@
 - `reserves`: how many of those next in line the result lists.
 - `things`: `true` if the options are not people, so that they are chosen and not elected, and hold no office.
 
-None of them changes the count (docs/reference/counting.md).
+None of them changes the count (docs/reference/counting-seats.md).
 """
 
 from collections.abc import Sequence

@@ -4,7 +4,7 @@ The method counts the question without them, and the result gets the ballot's nu
 also has `withdrawn`: these `options`, and the `votes` of the ballots that mark nobody else.
 
 Those ballots are blank, except where a winner may need a majority of the votes. Their voters did vote, so there they
-stay part of the whole (docs/reference/counting.md).
+stay part of the whole (docs/reference/counting-ballots.md).
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence, Set

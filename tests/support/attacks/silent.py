@@ -1,4 +1,4 @@
-"""What leaves no trace in the public record. Each is said in docs/reference/security.md, and tested to pass the audit.
+"""What leaves no trace in the public record. Each is in docs/reference/security-audit.md, and passes the audit.
 
 Where an attack becomes detectable, its test here fails: then it moves to the others, and the page is corrected.
 """

@@ -1,5 +1,5 @@
 // @ts-check
-// The client for a frontend of your own: sign in, cast a ballot, and know that it is recorded. See docs/reference/api.md.
+// The client for a frontend of your own: sign in, cast a ballot, and know that it is recorded. See docs/reference/javascript.md.
 //
 // Every method throws Refused (decide by its `refusal`), NoAnswer (nothing was settled, so call it again), or Untrusted
 // (the nodes contradict themselves, so tell the voter).

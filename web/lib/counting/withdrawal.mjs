@@ -1,5 +1,5 @@
 // @ts-check
-// The count of a question from which candidates have withdrawn (docs/reference/counting.md). The method counts the question
+// The count of a question from which candidates have withdrawn (docs/reference/counting-ballots.md). The method counts the question
 // without them, and the result gets the ballot's numbers back.
 
 import { isBlank, rising, sum } from "./method.mjs";

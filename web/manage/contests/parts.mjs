@@ -201,7 +201,7 @@ function methodFields(form) {
   const mayHaveLists = subjectOf(contest) === "people" && !form.isFurtherRound;
   const hint = [mayHaveLists && t("way.several"), t("way.lacking")].filter(Boolean).join(" ");
   return html`<fieldset><legend>${t("way")}</legend>${usual.map(line)} ${others.length ? fold : nothing}
-    <p class="hint under">${hint} <a href="/help/guide/organisers#questions" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p></fieldset>`;
+    <p class="hint under">${hint} <a href="/help/guide/drafts#questions" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p></fieldset>`;
 }
 
 /** @param {ContestForm} form @param {import("#api").Schemas["CallView"] | null} call @returns {Part[]} */

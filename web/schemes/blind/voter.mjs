@@ -1,4 +1,4 @@
-// A voter: credential, ballot, receipt (docs/reference/api.md, "Vote"; docs/protocol/blind.md).
+// A voter: credential, ballot, receipt (docs/reference/api-voting.md; docs/protocol/blind.md).
 //
 // Everything secret is stored before anything of it is sent, so every step may be taken again after a crash, and in two
 // tabs at once: both find the same secrets and send the same bytes.

@@ -1,5 +1,5 @@
 // @ts-check
-// A voter: one encrypted ballot, cast in one request (docs/reference/api.md, "Vote"; docs/protocol/mixnet.md).
+// A voter: one encrypted ballot, cast in one request (docs/reference/api-voting.md; docs/protocol/mixnet.md).
 // Nothing that is stored shows the vote.
 
 import { demand, Untrusted } from "../../lib/client/reader.mjs";
