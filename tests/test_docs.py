@@ -65,17 +65,16 @@ def test_the_examples_in_docstrings_are_right(module: str) -> None:
     assert doctest.testmod(importlib.import_module(module)).failed == 0
 
 
-def test_the_examples_of_election_files_are_valid() -> None:
-    section = (ROOT / "docs/reference/commands.md").read_text().partition("## The election file")[2].partition("\n#")[0]
-    files = [file for file in re.findall(r"```json\n(.*?)```", section, re.S) if '"trustees"' not in file]
-    assert files
-    for file in files:
-        check_questions(draft_of(msgspec.json.decode(file, type=DraftBody)).questions)
-
-
 def code_blocks(pattern, language):
     pages = sorted(ROOT.glob(pattern))
     return [block for page in pages for block in re.findall(rf"```{language}\n(.*?)```", page.read_text(), re.S)]
+
+
+def test_the_examples_of_election_files_are_valid() -> None:
+    files = [file for file in code_blocks("docs/reference/election-file.md", "json") if '"trustees"' not in file]
+    assert files
+    for file in files:
+        check_questions(draft_of(msgspec.json.decode(file, type=DraftBody)).questions)
 
 
 def test_the_examples_of_questions_are_valid():
