@@ -110,6 +110,25 @@ async def test_the_same_for_all_leaves_out_members_who_gave_instructions(pages):
     assert await totals(assembly, vote) == [[3, 2]]
 
 
+@pytest.mark.parametrize("status", [None, 503], ids=["no connection", "busy server"])
+async def test_the_ballots_appear_although_a_request_for_the_holders_messages_fails(pages, status):
+    assembly, vote, _ = await directed(pages.town, ["yes", "no"])
+    requests = []
+
+    async def fail_once(route):
+        requests.append(route)
+        if len(requests) > 1:
+            await route.continue_()
+        else:
+            await (route.fulfill(status=status) if status else route.abort())
+
+    async with phone_of(pages, assembly) as phone:
+        await phone.route("**/messages/en/holder.json", fail_once)
+        await assembly.open(vote)
+        await expect(phone.locator(".answer-totals strong")).to_have_text(["1", "1"])
+    assert len(requests) == 2
+
+
 @pytest.mark.parametrize(("scheme", "has_codes"), [("blind", True), ("open", False), ("mixnet", False)])
 async def test_one_step_casts_each_ballot_once_through_a_lost_connection_and_a_reload(pages, scheme, has_codes):
     answers = ["yes", "yes", "yes", "no", "no", "abstain"]

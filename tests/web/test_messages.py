@@ -102,7 +102,7 @@ def test_an_area_that_is_loaded_while_the_reader_changes_the_language_is_spoken_
         globalThis.fetch = async ({ pathname }) => {
           const [, language, area] = pathname.match(/(\\w+)\\/(\\w+)\\.json$/);
           if (language === "de" && area === "vote") await new Promise((resolve) => setTimeout(resolve));
-          return { ok: area !== "lost", json: () => ({ [area]: language }) };
+          return { ok: area !== "lost", json: async () => ({ [area]: language }) };
         };
         await speak("en", ["vote"]);
         await speak("fr", ["lost"]).catch(() => {});

@@ -1,5 +1,7 @@
 // Words in the reader's language: messages/LANGUAGE/AREA.json, numbers and dates as they are written there.
 
+import { NoAnswer } from "../lib/client/nodes.mjs";
+
 export const LANGUAGES = {
   en: "English",
   de: "Deutsch",
@@ -41,14 +43,17 @@ function ask(name) {
   return asked.get(name);
 }
 
+/** Fetches a file of messages. Throws NoAnswer if a later attempt may succeed. @param {string} name */
 async function load(name) {
   // A page in a single file (`ballot pages file`) has its words with it.
   const packed = document.getElementById("messages")?.textContent;
   if (packed) return JSON.parse(packed)[name];
   const response = await fetch(new URL(`messages/${name}.json`, import.meta.url)).catch(() => null);
-  if (response?.ok) return response.json();
+  const loaded = response?.ok ? await response.json().catch(() => null) : null;
+  if (loaded) return loaded;
   asked.delete(name); // The next who asks tries again.
-  throw new Error(`no messages ${name}`);
+  if (response?.status === 404) throw new Error(`no messages ${name}`);
+  throw Object.assign(new NoAnswer(`no messages ${name}`), { isOffline: !response });
 }
 
 /** The messages that a page needs whose areas these are; whoever asks early finds them there later. */
