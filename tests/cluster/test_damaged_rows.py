@@ -71,7 +71,9 @@ async def test_the_scrub_stops_a_node_with_a_lost_ruling_and_a_rebuild_repairs_a
     await asyncio.to_thread(server.cluster.wait_ready)
     assert await vote.results() != truth
     [finding] = (await scrub(node))["findings"]
-    assert "rulings" in finding and (await status(node))["damage"] == finding
+    assert "rulings" in finding
+    # The node's periodic check may have found the loss first, and words it differently.
+    assert "rulings" in (await status(node))["damage"]
     await check_alarm(server, "ballot node rebuild")
     assert (await status(node))["scrub"]["clean_at"] == report["clean_at"] > 0
     await rebuild(server)
