@@ -19,7 +19,6 @@ CONTENTS = "README.md"
 MOVED = FOLDER / "moved.toml"
 
 _COMMENT = re.compile(r"^<!--.*-->$", re.MULTILINE)
-_MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
 _SIGNPOST = '<p class="manual-moved" id="{anchor}">This topic has moved to <a href="{address}">{title}</a>.</p>'
 _LAYOUT = """<!doctype html>
 <html lang="en">
@@ -64,7 +63,8 @@ def files() -> dict[str, str]:
 
 def render(path: str, language: str, label: str) -> str:
     """The whole page for a Markdown file. `label`, in the reader's `language`, names the link to the contents."""
-    tokens = _parse(path)
+    markdown = _markdown()
+    tokens = markdown.parse(_source(path))
     for token in tokens:
         if token.children:
             token.children = list(_with_served_links(token.children, path))
@@ -75,7 +75,7 @@ def render(path: str, language: str, label: str) -> str:
         for heading in headings
         if heading.tag == "h2"
     ]
-    _, _, article = _MARKDOWN.renderer.render(tokens, _MARKDOWN.options, {}).partition("</h1>")
+    _, _, article = markdown.renderer.render(tokens, markdown.options, {}).partition("</h1>")
     return _LAYOUT.format(
         title=escape(title.text),
         anchor=title.anchor,
@@ -88,8 +88,13 @@ def render(path: str, language: str, label: str) -> str:
     )
 
 
-def _parse(path: str) -> list[Token]:
-    return _MARKDOWN.parse(_COMMENT.sub("", (FOLDER / path).read_text("utf-8")))
+def _markdown() -> MarkdownIt:
+    """Makes a new parser. Pages are rendered in several threads, which should not share one."""
+    return MarkdownIt("commonmark", {"html": False}).enable("table")
+
+
+def _source(path: str) -> str:
+    return _COMMENT.sub("", (FOLDER / path).read_text("utf-8"))
 
 
 def _signposts(path: str) -> Iterator[str]:
@@ -107,7 +112,7 @@ def _signposts(path: str) -> Iterator[str]:
 @cache
 def _headings(path: str) -> dict[str, str]:
     """Returns the text of the page's headings by their anchors. The empty anchor has the title."""
-    headings = _anchor_headings(_parse(path))
+    headings = _anchor_headings(_markdown().parse(_source(path)))
     return {"": headings[0].text} | {heading.anchor: heading.text for heading in headings}
 
 
