@@ -1,6 +1,7 @@
 """A real server with one changed row stays up, fails its monitor, and says what to do."""
 
 import asyncio
+import re
 
 import pytest
 
@@ -73,7 +74,8 @@ async def test_the_scrub_stops_a_node_with_a_lost_ruling_and_a_rebuild_repairs_a
     [finding] = (await scrub(node))["findings"]
     assert "rulings" in finding
     # The node's periodic check may have found the loss first, and words it differently.
-    assert "rulings" in (await status(node))["damage"]
+    damage = (await status(node))["damage"]
+    assert damage == finding or re.search(r"the table rulings lacks what entry \d+ \(RulingMade\) recorded", damage)
     await check_alarm(server, "ballot node rebuild")
     assert (await status(node))["scrub"]["clean_at"] == report["clean_at"] > 0
     await rebuild(server)
