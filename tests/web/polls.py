@@ -78,3 +78,18 @@ async def cast(page: Page) -> None:
 async def recorded(page: Page) -> None:
     await page.wait_for_selector(".recorded")
     assert UNSENT not in await page.title()
+
+
+async def fail_once(context: BrowserContext, path: str, status: int | None = None) -> list[str]:
+    """Aborts the first request for this path, or answers it with `status`. Returns a list of all its requests."""
+    asked: list[str] = []
+
+    async def answer(route: Route) -> None:
+        asked.append(route.request.url)
+        if len(asked) > 1:
+            await route.continue_()
+        else:
+            await (route.fulfill(status=status) if status else route.abort())
+
+    await context.route(f"**{path}", answer)
+    return asked

@@ -16,7 +16,7 @@ from tests.support.contest_ballots import ballot
 from tests.support.directions import contests, direct, marking
 from tests.support.drafting import contest
 from tests.support.holders import Assembly, Owner
-from tests.web.polls import only_posts
+from tests.web.polls import fail_once, only_posts
 from tests.web.shots import SIZES, SMALL, flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -113,17 +113,8 @@ async def test_the_same_for_all_leaves_out_members_who_gave_instructions(pages):
 @pytest.mark.parametrize("status", [None, 503], ids=["no connection", "busy server"])
 async def test_the_ballots_appear_although_a_request_for_the_holders_messages_fails(pages, status):
     assembly, vote, _ = await directed(pages.town, ["yes", "no"])
-    requests = []
-
-    async def fail_once(route):
-        requests.append(route)
-        if len(requests) > 1:
-            await route.continue_()
-        else:
-            await (route.fulfill(status=status) if status else route.abort())
-
     async with phone_of(pages, assembly) as phone:
-        await phone.route("**/messages/en/holder.json", fail_once)
+        requests = await fail_once(phone.context, "/messages/en/holder.json", status)
         await assembly.open(vote)
         await expect(phone.locator(".answer-totals strong")).to_have_text(["1", "1"])
     assert len(requests) == 2

@@ -1,7 +1,6 @@
 """One request for a module fails, and the browser would not ask for it again: the page recovers by itself."""
 
 import pytest
-from playwright.async_api import BrowserContext, Route
 
 from ballot.ledger.format.base64url import b64
 from tests.stories.people import press, says
@@ -9,22 +8,10 @@ from tests.support.coded import Coded
 from tests.support.pages.letters import link_of
 from tests.support.pages.phones import motion, sign_in
 from tests.web.console import signed_in
-from tests.web.polls import CASTS, Polls, choose, recorded
+from tests.web.polls import CASTS, Polls, choose, fail_once, recorded
 from tests.web.shots import Pages
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
-
-
-async def fail_once(context: BrowserContext, path: str) -> list[str]:
-    """Returns the list to which each request for this path is added."""
-    asked: list[str] = []
-
-    async def answer(route: Route) -> None:
-        asked.append(route.request.url)
-        await (route.abort() if len(asked) == 1 else route.continue_())
-
-    await context.route(f"**{path}", answer)
-    return asked
 
 
 async def test_the_tests_browser_remembers_a_failed_import(polls: Polls) -> None:
