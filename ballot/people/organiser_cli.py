@@ -119,7 +119,7 @@ def _doubts(election: dict[str, Any]) -> list[str]:
 
     FILE is JSON: the fields of POST /api/elections, and "trustees". The console saves such a file of every election
     ("for the next time"). Without "closes_at" you close the vote by hand. Methods, and rules such as
-    "needs" and "quorum", are in docs/reference/counting-verdicts.md.
+    "needs" and "quorum", are in docs/reference/counting.md.
 
     \b
     {EXAMPLE.replace(chr(10), chr(10) + "    ")}

@@ -3,8 +3,7 @@
 `FILE` attacks change records, as anyone can who holds the export. `INSIDER` attacks change what the log says and seal
 it anew, as a majority of the nodes together could; then only what others signed, or what can be computed, tells.
 `OUTSIDE` ones cannot show in one export and are stopped elsewhere. `SILENT` ones pass, and
-docs/reference/security-audit.md
-says why.
+docs/reference/security-audit.md says why.
 """
 
 from tests.support.attacks.acts import ACT_ATTACKS
