@@ -2,22 +2,35 @@
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 
 SAMPLE_ROWS = 50
 _FEWEST_ROWS = 3
 _LONGEST_RUN_BY_CHANCE = 10
-_HEADING = re.compile(
-    r"(ballot|paper|ballotpaper|slip|form|row|line|serial|voter|response|(stimm)?zettel|lfd|bulletin)?"
-    r"(n|no|nr|num|number|nummer|numéro|id|#)?"
-)
+_NOUN = "ballot|paper|ballotpaper|slip|form|row|line|serial|voter|response|(stimm)?zettel|lfd|bulletin"
+_NUMBER = "nr|num|number|nummer|numéro|id|#"
+_CLEAR_HEADING = re.compile(rf"({_NOUN})?({_NUMBER})|({_NOUN})no|ballot(paper)?|(stimm)?zettel|lfd")
+_DOUBTFUL_HEADING = re.compile(rf"({_NOUN})n?|no?")
+"""An option may be called "Paper" or "No" too."""
 
 
 def numbers_ballots(heading: str, cells: Sequence[str]) -> bool:
-    """Tells whether these first cells differ under a heading such as "Ballot", or count on under any heading."""
+    """Tells whether these first cells number the ballots. The less the heading says, the more the numbers must."""
     digits = [cell.removesuffix(".0") for cell in cells if cell]
     if len(digits) < _FEWEST_ROWS or not all(re.fullmatch("0*[1-9][0-9]{0,14}", cell) for cell in digits):
         return False
     numbers = list(map(int, digits))
-    if (words := re.sub(r"[^\w#]|_", "", heading.casefold())) and _HEADING.fullmatch(words):
-        return 4 * len(set(numbers)) >= 3 * len(numbers)  # A number may be mistyped.
-    return len(numbers) > _LONGEST_RUN_BY_CHANCE and numbers == list(range(numbers[0], numbers[0] + len(numbers)))
+    steps = [later - earlier for earlier, later in pairwise(numbers)]
+    are_many = len(numbers) > _LONGEST_RUN_BY_CHANCE
+    mostly_differ = _is_most(len(set(numbers)), len(numbers))
+    words = re.sub(r"[^\w#]|_", "", heading.casefold())
+    if _CLEAR_HEADING.fullmatch(words):
+        return mostly_differ
+    if _DOUBTFUL_HEADING.fullmatch(words):
+        return mostly_differ if are_many else _is_most(steps.count(1), len(steps))
+    return are_many and set(steps) == {1}
+
+
+def _is_most(part: int, whole: int) -> bool:
+    """Allows for a quarter of mistyped numbers."""
+    return 4 * part >= 3 * whole

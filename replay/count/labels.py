@@ -16,7 +16,10 @@ CROSSES = frozenset(sign + style for sign in "✗✘✖❌" for style in ("", _A
 """Beside ticks they mean no. Alone they could be votes."""
 MARKS = TICKS | {"x", "1", "yes", "y", "true", "ja"}
 NO_MARKS = CROSSES | {"", "0", "no", "n", "false", "nein", "☐"}
-_SPOILT = frozenset(("spoilt", "spoiled", "spoil", "invalid", "void", "informal", "rejected", "ungültig", "nul"))
+_SPOILT = re.compile(
+    r"(spoil(t|ed)?|spolit|spiolt|sopilt|spoitl|invalid|void|informal|rejected|ungültig|nul)\b"
+    r"( (paper|ballot|vote)\b)?\W*"
+)
 _UNCLEAR = re.compile(
     r"blank|skip(ped)?( rank)?|no (vote|choice|preference|selection|answer)|none|exhausted|invalid|spoil(ed|t)|void"
     r"|under|over|unranked|not ranked|empty|#?n/a|na|nan|null|0|-1|total|sum|\W+"
@@ -47,13 +50,21 @@ def is_unclear(cell: str) -> bool:
 
 
 def says_spoilt(text: str) -> bool:
-    """Tells whether a heading or a remark calls a ballot spoilt, even with a slip of the pen.
+    """Tells whether a heading or a remark begins with a word for a spoilt ballot, even with a slip of the pen.
 
     >>> [says_spoilt(text) for text in ("Spoiled?", "Spolit", "Invalid paper", "Valid", "not spoilt", "Split")]
     [True, True, True, False, False, False]
     """
-    word = re.split(r"\W", text.casefold())[0]
-    return word in _SPOILT or sorted(word) == sorted("spoilt")
+    return bool(_SPOILT.match(text.casefold()))
+
+
+def is_spoilt(text: str) -> bool:
+    """Tells whether a remark says that and nothing else.
+
+    >>> [is_spoilt(text) for text in ("Spoilt!", "Invalid paper", "Informal meeting")]
+    [True, True, False]
+    """
+    return bool(_SPOILT.fullmatch(text.casefold()))
 
 
 def is_of_a_form(heading: str) -> bool:

@@ -28,10 +28,10 @@ from .ballot_file import BallotFile, BallotFileError, read_ballot_file
 from .blt import is_blt
 from .contest import MOST_BALLOTS, unread_note, whole_number
 from .table import CHOOSE, Hints, read_table
+from .unread_columns import KEEP_BALLOT, check_unread
 
 BLANK, SPOILT = "blank", "spoilt"
 OWNER_COLUMNS = ("weight", "group", "member")
-_HEADINGS = "keep only count and the ballot's columns, headed by the candidates, by answer, or by 1st, 2nd and so on"
 
 
 class Owner(NamedTuple):
@@ -72,14 +72,14 @@ def read_paper_file(
     form = METHODS[question.method].form
     try:
         if table := _table(path, charset, names):
-            found, owners, without_answer = _read_table(table, question, hints, words, weights)
+            found, owners, without_answer = _read_table(table, question, hints, words, weights, tell)
         else:
             found, owners, without_answer = read_ballot_file(path, form, question.grades, charset, hints), {}, []
     except sheet.SheetError as error:
         advice = ": keep only that sheet" if isinstance(error, sheet.WhichSheet) else ""
         raise BallotFileError(error.line, error.reason + advice) from error
     except BallotFileError as error:  # This command has no --column.
-        raise BallotFileError(0, str(error).replace(CHOOSE, _HEADINGS)) from error
+        raise BallotFileError(0, str(error).replace(CHOOSE, KEEP_BALLOT)) from error
     if found.decimals:
         raise BallotFileError(0, "`count` is a number of ballots, so it is whole: give weights in a column `weight`")
     marks: dict[str, int | str] = {look(name): normal_form(name) for name in names}
@@ -137,7 +137,12 @@ def _table(path: Path, charset: str, names: Sequence[str]) -> _Table | None:
 
 
 def _read_table(
-    table: _Table, question: Question, hints: Hints, words: Sequence[str], weights: Set[Decimal]
+    table: _Table,
+    question: Question,
+    hints: Hints,
+    words: Sequence[str],
+    weights: Set[Decimal],
+    tell: Callable[[str], None],
 ) -> tuple[BallotFile, dict[int, Owner], list[tuple[int, Marks | None, int]]]:
     """The ballots; the owner of each line; and line, answer and count of a grid's blank and spoilt ballots."""
     rows, headings = list(table.sheet.rows), list(map(look, table.sheet.headings))
@@ -146,7 +151,9 @@ def _read_table(
     options = set(map(look, hints.options))
     if table.ballot and not table.owners:
         # Beside a motion, a yes may as well answer "Checked?".
-        _check_unread(table, rows, set() if traits_of(question.method).is_motion else options - set(words))
+        names = set() if traits_of(question.method).is_motion or table.is_grid else options - set(words)
+        for warning in check_unread(table.sheet.headings, table.ballot, rows, names):
+            tell(warning)
     places = [at for at, heading in enumerate(table.sheet.headings) if look(labels.in_grid(heading)[1]) in options]
     marked, without_answer = [], list[tuple[int, Marks | None, int]]()
     for row in rows:
@@ -165,22 +172,6 @@ def _read_table(
         return BallotFile("", [], 0), owners, without_answer
     rest, form = replace(table.sheet, rows=iter(marked)), METHODS[question.method].form
     return read_table(rest, form, question.grades, replace(hints, columns=table.ballot)), owners, without_answer
-
-
-def _check_unread(table: _Table, rows: Sequence[sheet.Row], candidates: Set[str]) -> None:
-    """Refuses a column outside the ballot that holds a vote, or marks a paper as spoilt. Raises BallotFileError."""
-    for row in rows:
-        cells = [(heading, row.cell(place)) for place, heading in enumerate(table.sheet.headings) if heading]
-        if any(look(cell) == look(SPOILT) for heading, cell in cells if heading in table.ballot):
-            continue
-        for heading, cell in cells:
-            if heading in table.ballot or cell.casefold() in labels.NO_MARKS - labels.CROSSES | {"-"}:
-                continue
-            if labels.says_spoilt(heading) or labels.says_spoilt(cell):
-                reason = f"marks this paper as spoilt, but is not read: write {SPOILT} in place of the paper's marks"
-                raise BallotFileError(row.line, f"the column {heading!r} {reason}")
-            if look(cell) in candidates and not (cell.isdecimal() or table.is_grid):
-                raise BallotFileError(row.line, f"the column {heading!r} names {cell!r}, but is not read: {_HEADINGS}")
 
 
 def _is_mark(cell: str) -> bool:

@@ -11,6 +11,7 @@ from ballot.voting.definitions.question import Question
 from tests.support.auditing import run
 
 BOARD = Question("?", "cumulative", ["Mira", "Joon"], 2)
+CHAIR = Question("?", "plurality", ["Mira", "Joon"], 1)
 GREEDY = "count,Mira,Joon\n4,1,1\n1,2,0\n1,0,9\n"
 
 
@@ -52,6 +53,28 @@ def test_other_unread_columns_of_a_paper_file_are_named(save, text, columns):
 
 
 @pytest.mark.parametrize(
+    ("heading", "cell", "is_doubtful"),
+    [
+        ("Branch", "Pilots", False),
+        ("Spoilt?", "N/A", True),
+        ("Spoilt?", "non", True),
+        ("Remark", "Rejected objection: the mark is clear", True),
+        ("Box", "Informal meeting", True),
+        ("Counted by", "Mira", True),
+    ],
+)
+def test_a_cell_that_only_might_change_a_ballot_gets_a_warning(save, heading, cell, is_doubtful):
+    notes = []
+    file = save(f"Choice,{heading}\nMira,no\nJoon,{cell}\n")
+    assert [line.answer for line in read_paper_file(file, CHAIR, tell=notes.append)] == [(0,), (1,)]
+    assert any(f"line 3: the column {heading!r} says {cell!r}" in note for note in notes) == is_doubtful
+
+
+def test_a_spoilt_paper_without_marks_counts_as_blank(save):
+    assert [line.answer for line in read_paper_file(save("Choice,Spoilt?\nMira,no\n,yes\n"), CHAIR)] == [(0,), ()]
+
+
+@pytest.mark.parametrize(
     ("heading", "numbers", "is_candidate"),
     [
         ("Ballot no.", [7, 5, "", 9, 9], False),
@@ -59,6 +82,11 @@ def test_other_unread_columns_of_a_paper_file_are_named(save, text, columns):
         ("Lappu", range(1, 13), False),
         ("Petra", [1, 2, 3], True),
         ("Paper", [1, 2, 1], True),
+        ("Paper", [4, 5, 6], False),
+        ("Paper", [31, 7, 12, 40, 2, 19, 25, 3, 38, 11, 21], False),
+        ("Paper", [9, 10, 8, 7, 9], True),
+        ("No", [3, 7, 10], True),
+        ("Linen", [1, 1, 2, 3], True),
     ],
 )
 def test_the_numbers_of_ballots_are_no_candidate(save, heading, numbers, is_candidate):
