@@ -211,10 +211,11 @@ $(NODE_STAMP): package-lock.json $(STAMP)
 client: $(STAMP) $(NODE_STAMP) ## pack the typed JavaScript client into dist/, for npm install
 	$(BIN)/python packages/client/pack.py dist
 
-generate: $(STAMP) ## write the declarations of the events for JavaScript and the protocol, the methods' traits, and the words of member lists
+generate: $(STAMP) ## write the declarations of the events for JavaScript and the protocol, the methods' traits, the words of member lists, and the index of commands
 	$(BIN)/python -m scripts.declarations
 	$(BIN)/python -m scripts.method_traits
 	$(BIN)/python -m scripts.list_words
+	$(BIN)/python -m scripts.command_index
 
 fmt: $(STAMP) $(NODE_STAMP) ## put the code into its standard form
 	$(BIN)/ruff check --fix .

@@ -13,6 +13,7 @@ import pytest
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.drafts.editing import draft_of
 from ballot.voting.drafts.requests import DraftBody
+from scripts import command_index
 from tests.support.api.schemas import api_document, violations
 from tests.support.source_tree import module_name, product_code
 
@@ -55,6 +56,10 @@ def test_the_map_has_every_folder_above_those_that_it_imports() -> None:
     depths = {name: depth for depth, line in enumerate(layers["layers"]) for name in re.findall(r"\w+", line)}
     in_the_map = [depths[name] for name in drawn if name in depths]
     assert in_the_map == sorted(in_the_map)
+
+
+def test_the_index_of_commands_is_up_to_date():
+    assert command_index.PAGE.read_text("utf-8") == command_index.generated(), "run make generate"
 
 
 EXAMPLES = [module_name(path) for path in product_code() if ">>> " in path.read_text()]

@@ -227,7 +227,7 @@ def replace(election: bytes, member: str, yes: bool, **options: Any) -> None:
 @yes_option
 @signing_options
 def remove(election: bytes, member: str, yes: bool, **options: Any) -> None:
-    """Take MEMBER off the roll of ELECTION, which ends their code.
+    """Take MEMBER off the roll of ELECTION, and cancel their code.
 
     MEMBER is a number, a name or an address. After the opening it needs `late_voters`, and a code that is unused.
     """
