@@ -17,10 +17,10 @@ _PART = {meaning: re.compile(words) for meaning, words in PART.items()}
 
 
 @lru_cache(4096)
-def means(heading: str, meaning: str) -> bool:
-    """`meaning` is a key of `WHOLE` or `PART`."""
+def means(heading: str, meaning: str, *, literally: bool = False) -> bool:
+    """`meaning` is a key of `WHOLE` or `PART`. An aside such as "(read only)" is ignored, unless read `literally`."""
     text = unicodedata.normalize("NFKC", heading[:LONGEST_HEADING]).lower()
-    words = re.findall(r"[^\W_]+", re.sub(ASIDES["heading"], " ", text))
+    words = re.findall(r"[^\W_]+", text if literally else re.sub(ASIDES["heading"], " ", text))
     if meaning in _WHOLE:
         return bool(_WHOLE[meaning].fullmatch("".join(words)))
     return bool(_PART[meaning].search(f" {' '.join(words)} "))

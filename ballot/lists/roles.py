@@ -69,7 +69,9 @@ def assign(listing: Listing, chosen: Chosen) -> list[Column]:
 
 
 def _meaning(columns: list[Column], meaning: str) -> list[Column]:
-    return [one for one in columns if means(one.heading, meaning)]
+    """Returns the columns with this meaning. "Name" goes before "Name (read only)"."""
+    found = [one for one in columns if means(one.heading, meaning)]
+    return [one for one in found if means(one.heading, meaning, literally=True)] or found
 
 
 def _ask_if_hidden(listing: Listing, hidden: list[Column], role: Role) -> None:
@@ -104,7 +106,7 @@ def _only(columns: list[Column], role: Role) -> Column:
 
 def _first(columns: list[Column], role: Role, *meanings: str) -> Column | None:
     """The column with the first of these meanings that any has."""
-    found = ([one for one in columns if means(one.heading, meaning)] for meaning in meanings)
+    found = (_meaning(columns, meaning) for meaning in meanings)
     return next((_only(some, role) for some in found if some), None)
 
 
@@ -243,14 +245,14 @@ def _email(listing: Listing, columns: list[Column], *, is_named: bool) -> Column
         likely = [one for one in columns if "@" in one.example or names_addresses(one.heading)]
         return (likely or columns)[0]
     firsts = [one for one in filled if not means(one.heading, "further")] or filled
-    exact = [one for one in firsts if means(one.heading, "email")]
+    exact = _meaning(firsts, "email")
     if exact and not any(one.number - 1 in places for one in exact):  # "Mail" may say who gets letters.
         return _only(firsts, "email")
     return _only(exact or [one for one in firsts if means(one.heading, "some email")] or firsts, "email")
 
 
 def _weight(listing: Listing, others: list[Column]) -> Column | None:
-    if named := [one for one in others if means(one.heading, "weight")]:
+    if named := _meaning(others, "weight"):
         return _only(named, "weight")
     possible = [one for one in others if means(one.heading, "amount") or not means(one.heading, "no amount")]
     numeric = [one for one in possible if _has_amounts(listing, one)]

@@ -25,6 +25,8 @@ IS_STANDING = {
 }
 NAMES = {
     f"Given name [Required],Surname [Required],Email [Required]\nIda,Ek,{A}\nJo,Ott,{B}": ["Ida Ek", "Jo Ott"],
+    f"Email,Name (read only),Name\n{A},ida,Ida Ek\n{B},jo,Jo Ott": ["Ida Ek", "Jo Ott"],
+    f"Email (read only),Email,Name\nold{A},{A},Ida Ek\nold{B},{B},Jo Ott": ["Ida Ek", "Jo Ott"],
     f"Ida Ek {A}\nJo Ott {B} 020 7946 0018": ["Ida Ek", "Jo Ott"],
     f"Ida Ek +44 20 7946 0017 {A}\nJo Ott {B} (202) 555-0143": ["Ida Ek", "Jo Ott"],
     f"Ida Ek \u2013 {A} \u2013 +44 20 7946 0017\nGus {B}\nc@example.org": ["Ida Ek", "Gus", ""],

@@ -95,8 +95,15 @@ function only(columns, role) {
   return columns[0];
 }
 
-/** @param {Column[]} columns @param {string} what */
-const meaning = (columns, what) => columns.filter(({ heading }) => means(heading, what));
+/**
+ * Returns the columns with this meaning. "Name" goes before "Name (read only)".
+ * @param {Column[]} columns @param {string} what
+ */
+function meaning(columns, what) {
+  const found = columns.filter(({ heading }) => means(heading, what));
+  return firstFilled(found.filter(({ heading }) => means(heading, what, { literally: true }))) ?? found;
+}
+
 /** @param {Column[]} columns @param {string} name */
 const numbered = (columns, name) => columns.filter(({ number }) => String(number) === name);
 /** @template T @param {T[][]} lists */
