@@ -1,6 +1,7 @@
 """Settings: what is wrong is named, what is secret is never shown."""
 
 import os
+import re
 from pathlib import Path
 
 import pytest
@@ -10,6 +11,7 @@ from ballot.keepalives import POSTGRES_OPTIONS
 from ballot.keys.certificates import pem
 from ballot.keys.make import dump_genesis
 from ballot.ledger.format import rsa
+from ballot.node import config
 from ballot.node.config import ConfigError, Settings, read_settings
 from tests.support.node_settings import COMPLETE, settings
 from tests.world.keys import long_key, node_key
@@ -54,6 +56,17 @@ WRONG = {
 def test_a_setting_that_makes_no_sense_is_named(name: str, value: str) -> None:
     with pytest.raises(ConfigError, match=f"BALLOT_{name}"):
         settings(**{name: value})
+
+
+def test_the_manual_has_every_setting_with_its_default():
+    page = (Path(__file__).parents[3] / "docs/reference/settings.md").read_text()
+    defaults = dict(re.findall(r"^\| `BALLOT_(\w+)` \| (.*?) \|", page, re.MULTILINE))
+    names = re.findall(
+        r'(?:"BALLOT_|number\("(?!BALLOT_)|_required\(env, ")([A-Z_]+)"', Path(config.__file__).read_text()
+    )
+    assert set(defaults) == set(names) - {"LOCAL"}  # Only `ballot up` sets that one.
+    values = {name: text.strip("`") for name, text in defaults.items() if re.fullmatch(r"\d+|`[^`]+`", text)}
+    assert "WORKERS" in values and settings(**values) == settings()
 
 
 def test_no_secret_is_in_the_text_of_the_settings() -> None:
