@@ -27,7 +27,7 @@ FILE_BYTES = 16_384
 TITLES = {
     "site": "the site is down",
     "servers": "a part of the server keeps stopping",
-    "hosts": "a host of the cluster is missing",
+    "hosts": "a host of the cluster is missing or faulty",
     "node": "the server did not start properly",
     "database": "the database needs attention",
     "fork": "a fork of the log must be acknowledged",

@@ -6,6 +6,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from threading import Event, Thread
 
+import psycopg
+
 from .. import __version__
 from ..ledger.store.migrate import SchemaTooOld, require_migrated
 from ..local.embedded import tail
@@ -34,7 +36,7 @@ def supervise(folder: HostFolder, say: Say) -> None:
         while True:
             config = folder.config()
             with alarm_on_failure(folder), host_servers(folder, config) as servers:
-                _back_up_before_update(folder, config, servers, say)
+                _prepare_start(folder, config, servers, say)
                 Supervisor(folder, config, servers, say).watch(watchdog)
             say("the settings have changed: starting again")
 
@@ -51,11 +53,30 @@ def alarm_on_failure(folder: HostFolder) -> Iterator[None]:
         raise
 
 
-def _back_up_before_update(folder: HostFolder, config: HostConfig, servers: HostServers, say: Say) -> None:
-    """Another version may change the database, and the one before could then not read it."""
-    dsn = servers.postgres.dsn
+def _prepare_start(folder: HostFolder, config: HostConfig, servers: HostServers, say: Say) -> None:
+    """Raises HostError if a single server has lost its log. A host of a cluster copies it from the others."""
     if not folder.version.exists() or is_upgrading(folder.path):
-        return  # It has never served from this folder, or the upgrade has just made one.
+        return  # It has never served from this folder, or the upgrade has just made a backup.
+    if _has_log(servers.postgres.dsn):
+        _back_up_before_update(folder, config, servers, say)
+    elif not config.hosts:
+        raise HostError(
+            "the database is empty, although this server has run before. If its disk is only not mounted, mount it. "
+            "Otherwise bring the newest backup into an empty folder with `ballot host restore`"
+        )
+
+
+def _has_log(dsn: str) -> bool:
+    with psycopg.connect(dsn, autocommit=True) as connection:
+        try:
+            return connection.execute("select from ledger_entry limit 1").fetchone() is not None
+        except psycopg.errors.UndefinedTable:
+            return False
+
+
+def _back_up_before_update(folder: HostFolder, config: HostConfig, servers: HostServers, say: Say) -> None:
+    """Makes a backup if this version is new, because it may change the database for good."""
+    dsn = servers.postgres.dsn
     is_update = folder.version.read_text() != __version__
     try:
         require_migrated(dsn)

@@ -60,5 +60,5 @@ def host_trouble(file: Path) -> str | None:
     if "site" in problems:
         return "people cannot sign in or vote: `ballot host doctor` says why"
     if "hosts" in problems:
-        return "a host of the cluster is missing: `ballot host doctor` says which"
+        return "a host of the cluster is missing or faulty: `ballot host doctor` says which"
     return "the admins cannot be reached by email" if problems & {"alarm", "mail"} else None

@@ -105,10 +105,23 @@ def keeps_its_secrets(first: Machine, second: Machine) -> None:
             assert b"PONG" not in stranger.recv(100)
 
 
+def lose_disk(machine: Machine) -> None:
+    machine.kill()
+    for name in ("postgres", "state"):
+        shutil.rmtree(machine.folder.node(machine.folder.config()) / name)
+
+
+def test_a_single_server_that_has_lost_its_database_asks_for_a_backup(hosts: Hosts) -> None:
+    lose_disk(hosts.running[FIRST])
+    output = hosts.running[FIRST].ballot_host("run", status=1)
+    assert "ballot host restore" in output and "Traceback" not in output
+    hosts.wait_for_mail("the site is down")
+
+
 def is_missed(hosts: Hosts, lost: str) -> None:
     wait_until(lambda: ask(f"{hosts.url(SECOND)}/api/_diag/monitor")[0] == 503)
     assert f"WRONG hosts       there is no answer from {lost}" in hosts.running[SECOND].ballot_host("doctor", status=1)
-    hosts.wait_for_mail("a host of the cluster is missing")
+    hosts.wait_for_mail("a host of the cluster is missing or faulty")
 
 
 def test_one_host_grows_to_three_during_a_vote_and_replaces_the_third_under_a_new_name(hosts: Hosts) -> None:
@@ -123,6 +136,8 @@ async def growing_during_a_vote(hosts: Hosts) -> None:
     keeps_its_secrets(hosts.running[FIRST], hosts.running[SECOND])
     assert "votes again" in hosts.running[FIRST].ballot_host("resync")
     hosts.running[FIRST].wait_ready()
+    lose_disk(hosts.running[SECOND])
+    hosts.running[SECOND].run()
     async with hosts.sitting() as club:
         await club.vote(BOB, election, node=2)
         assert len(set((await same_entry(club.line))[1])) == 1
