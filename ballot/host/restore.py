@@ -26,7 +26,7 @@ from ..projections.elections import committee
 from ..voting.tables import ids_in
 from .admins import holders_of
 from .backup import BackupHead, open_backup
-from .config import HostError, HostFolder, replace_file
+from .config import HostConfig, HostError, HostFolder, replace_file
 from .dumps import load_dump
 from .interrupted import settle_elections
 from .servers import host_servers, is_running
@@ -79,6 +79,7 @@ def restore(
             if accepted := recoveries_to_accept(settings, recovery):
                 config = msgspec.structs.replace(config, accept_recovery=accepted)
                 said.append("The pages accept this recovery. Make any pages in one file again, with --accept-recovery.")
+            said += _advice_for_cluster(head.belongings.config)
             said += asyncio.run(_what_may_be_back(settings))
             with psycopg.connect(settings.dsn) as connection:
                 # The first admin gets no roles again that were withdrawn.
@@ -97,6 +98,23 @@ def _begin(folder: HostFolder) -> None:
     folder.restoring.touch()
     for left in (folder.keys, *folder.path.glob("node[0-9]*")):
         shutil.rmtree(left, ignore_errors=True)
+
+
+def _advice_for_cluster(config: HostConfig) -> list[str]:
+    """Says what a server lacks that was one of several hosts."""
+    if not config.hosts:
+        return []
+    advice = [
+        "To count an election that was already open and has no invited trustees, you may need the key of another host. "
+        "Keep the other hosts' backups, which contain their keys."
+    ]
+    if not config.is_first:
+        name = config.cluster[0].name
+        advice.append(
+            f"This backup is that of {config.name}, but the links in mails and letters lead to {name}. To keep them "
+            f"working, let that name lead to this machine, and start the server with `ballot host install {name}`."
+        )
+    return advice
 
 
 async def _what_may_be_back(settings: Settings) -> list[str]:

@@ -79,7 +79,7 @@ PART = {
     "| (n[uú]mero|nr?|no) d[ei] (?!tel|tél|cel|m[oó]vil|portable|fax|compte|cuenta|cont[oa])",
     "no amount": " (no|nr|n|id|leid|euid|tel|fax|zip|plz|age|alter|dob|ip|cc) |num|núm|phone|tele|télé|mobil|handy|cell"
     "|post|code|date|datum|year|jahr|année|joined|since|seit|eintritt|birth|born|geb|time|rating|itude|gmtoff|dstoff"
-    "|référence commande| (month|day|hour|minute|second) $",
+    "|référence commande|^ ([^ ]+ )?(month|day|hour|minute|second) $",
 }
 """A part of a heading, whose words stand between single spaces."""
 REMARKS = {

@@ -6,7 +6,7 @@ state, so a phone that was away misses nothing.
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Iterator, Mapping
+from collections.abc import AsyncIterator, Container, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import datetime
 from secrets import SystemRandom
@@ -114,7 +114,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     )
     poll: PollFacts = PollFacts()
     amended: Annotated[bool, doc("As in the results.")] = False
-    repeats: Annotated[B64 | None, doc("The annulled or cancelled vote that this one repeats.")] = None
+    repeats: Annotated[B64 | None, doc("The vote that this one repeats, if that was opened.")] = None
     motion: Annotated[str, doc("For an amendment, the title of its motion.")] = ""
     after_restore: AfterRestore | None = None
     unopposed: list[UnopposedResult] = []
@@ -168,7 +168,7 @@ async def _states(services: Services, connection: Connection, meeting: MeetingRo
     states: States = {"meeting": status_of(meeting, draft)}
     if meeting.vote and (row := await queries.election(connection, meeting.vote)):
         vote, opened = await _vote(services, connection, row), await meetings.opened_votes(connection, meeting.election)
-        vote = await _with_links(services, connection, meeting.election, vote)
+        vote = await _with_links(services, connection, meeting.election, vote, dict(opened))
         states |= {
             "vote": msgspec.structs.replace(
                 vote, annulled=meeting.annulled, number=len(opened), after_restore=row.after_restore
@@ -178,9 +178,11 @@ async def _states(services: Services, connection: Connection, meeting: MeetingRo
     return states
 
 
-async def _with_links(services: Services, connection: Connection, meeting: bytes, vote: VoteEvent) -> VoteEvent:
+async def _with_links(
+    services: Services, connection: Connection, meeting: bytes, vote: VoteEvent, opened: Container[bytes]
+) -> VoteEvent:
     lineage = await read_lineage(connection, meeting)
-    if earlier := lineage.repeats.get(vote.id):
+    if earlier := next((attempt for attempt in lineage.earlier_attempts(vote.id) if attempt in opened), None):
         vote = msgspec.structs.replace(vote, repeats=B64(earlier))
     return msgspec.structs.replace(vote, motion=await motion_title(services, connection, lineage, vote.id))
 

@@ -16,9 +16,16 @@ from ...ledger.format.frame import frame
 from ...ledger.store.vault import Vault
 from ...voting import commands as c
 from ...voting.election.idempotency import WithIdempotencyKey
-from .describe import RENEWED_FIELDS, Operation
+from .describe import RENEWED_FIELDS, Body, Operation
 
 HEADER = "Idempotency-Key"
+
+
+def _without_defaults(fields: dict[str, object], body: Body) -> dict[str, object]:
+    """Drops the fields that only spell out their default, since the request means the same without them."""
+    declared = msgspec.structs.fields(body) if isinstance(body, type) else ()
+    defaults = {field.encode_name: field.default for field in declared}
+    return {name: value for name, value in fields.items() if value != defaults.get(name, msgspec.NODEFAULT)}
 
 
 class KeyedRequest:
@@ -44,7 +51,8 @@ class KeyedRequest:
 
     @cached_property
     def content(self) -> bytes:
-        parts = [self._req.params, json.loads(self._req.context.get("body") or b"{}")]
+        body = json.loads(self._req.context.get("body") or b"{}")
+        parts = [self._req.params, _without_defaults(body, self._operation.body)]
         fields = [{name: value for name, value in part.items() if name not in RENEWED_FIELDS} for part in parts]
         return self._content_tag(self.key, json.dumps(fields, sort_keys=True).encode())
 

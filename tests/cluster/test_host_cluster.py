@@ -169,15 +169,16 @@ def test_the_first_host_is_replaced_during_a_vote_with_its_site_and_redis(hosts:
 @pytest.mark.long
 def test_the_pages_of_a_restored_cluster_accept_its_recovery(hosts: Hosts) -> None:
     hosts.grow(SECOND, THIRD)
-    first = hosts.running[FIRST]
-    backup = shutil.copy(first.ballot_host("backup").strip(), hosts.outside.folder)
+    key = backup_key(hosts.running[FIRST].output.read_text())
+    backup = shutil.copy(hosts.running[SECOND].ballot_host("backup").strip(), hosts.outside.folder)
     for machine in hosts.running.values():
         machine.stop()
     new = hosts.outside.machine("new")
-    report = new.ballot_host("restore", str(backup), "--yes", typed=backup_key(first.output.read_text()))
+    report = new.ballot_host("restore", str(backup), "--yes", typed=key)
     [accepted] = re.findall("[0-9a-f]{64}", report)
-    new.run("--address", "127.0.0.1")
-    assert f'<meta name="recoveries" content="{accepted}" />' in str(ask(f"{hosts.url(FIRST)}/vote/"))
+    assert f"`ballot host install {FIRST}`" in report and "the key of another host" in report
+    new.run(FIRST, "--address", "127.0.0.1")
+    assert f'<meta name="recoveries" content="{accepted}" />' in str(ask(f"{hosts.url(SECOND)}/vote/"))
 
 
 def releases_key(machine: Machine, election: bytes, backup: str, key: str) -> bool:

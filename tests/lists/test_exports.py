@@ -3,7 +3,7 @@
 import pytest
 
 from ballot.lists.columns import Chosen
-from ballot.people.roll_file import read_list
+from ballot.people.roll_file import NobodyAdded, read_list
 from tests.support.checked_lists import check, check_all, kinds, labels
 from tests.support.lists import A, B
 
@@ -51,6 +51,11 @@ def test_the_table_asks_about_a_status_and_the_reader_warns():
             column
         )
         assert not read_list(data, "", Chosen(eligible="none")).warnings
+
+
+def test_numbers_under_a_heading_that_ends_in_a_day_may_be_weights():
+    with pytest.raises(NobodyAdded, match="how many votes each person has"):
+        read_list(with_column("Holding on record day", "200", "35").encode(), "", Chosen())
 
 
 def test_a_yes_under_left_gives_no_vote():

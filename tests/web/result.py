@@ -7,7 +7,8 @@ from playwright.async_api import Page
 from tests.web.controls import choose_from_menu
 
 RULINGS = re.compile(
-    "Record who accepts|Record how the tie|Annahme oder Ablehnung|der Gleichstand entschieden|Consigner qui"
+    "Record who accepts|Record how the tie|Take a ruling back"
+    "|Annahme oder Ablehnung|der Gleichstand entschieden|Consigner qui"
 )
 REMARKS = re.compile("Add remarks to the minutes|Bemerkungen ins Protokoll")
 

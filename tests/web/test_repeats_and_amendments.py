@@ -4,7 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import unb64
-from tests.support.drafting import Committee, question
+from tests.support.drafting import Committee, contest, question
 from tests.support.drafts.offices import CHAIR, TREASURER, declined, held, motion
 from tests.support.meetings import motion as motion_question
 from tests.support.pages.chair import annul, look
@@ -45,6 +45,27 @@ async def test_a_phone_has_the_desks_numbers_and_tells_amendments_and_repeats_ap
     async with console.at(f"{meeting}/room") as sue:
         await expect(sue.page.locator("#items strong").last).to_have_text("Less")
         await expect(sue.page.locator("#items li").nth(-3)).to_have_text("2 Dues")
+
+
+async def test_a_volunteers_first_vote_is_no_repeat(pages):
+    committee = await Committee.of(pages.town)
+    meeting = (await committee.ask("POST", "/meetings", {"title": "Meeting", "scheme": "open"}))["id"]
+    member = committee.voters[0]
+    await committee.ask("POST", f"/elections/{meeting}/roll", {"voters": [{"email": member.email}]})
+    item = await committee.add_vote(meeting, contests=[contest("Auditor", "Vic", if_unopposed="elected")])
+    await committee.ask("POST", f"/meetings/{meeting}/begin", {})
+    await item.post("/rulings", kind="declined", candidates=["Vic"], reason="He moves away.")
+    async with pages.at(f"/meeting/#{meeting}", script=signed_in(member)) as phone:
+        await phone.click("button:has-text('I am here')")
+        await phone.wait_for_selector(".tag.good")
+        vote = await item.make("/repeat", nominated=[{"name": "Xan"}, {"name": "Yu"}])
+        await vote.open()
+        await expect(phone.locator("main:has(#question-0)")).to_contain_text("Xan")
+        await expect(phone.locator("main")).not_to_contain_text("Repeated vote")
+        await look(phone, "volunteers-vote")
+        await vote.post("/close")
+        await phone.click("summary:has-text('Agenda')")
+        await expect(phone.locator(".items li")).to_have_text(["1. Auditor"])
 
 
 async def test_the_desk_names_who_declined_and_the_count_that_a_result_waits_for(town, console):

@@ -38,7 +38,7 @@ export const PART = {
   "some email": "mail|courriel|correo",
   "further": " [2-9] |second|2nd|other|altern|backup|display|zweit|weitere|autre",
   "amount": "vot|weight|share|stimm|gewicht|anteil|anzahl|voix|number of| no of|nombre de|aktien|tantième|millième| parts | actions|accion|participacion|cuota|coeficiente|azioni|quot[ae]|millesim|ações|permilagem|aandel|stemmen|andel|aktier|udział|akcj|głos|hisse| oy |голос|частк|акці|أسهم|أصوات|股|票|議決権| (n[uú]mero|nr?|no) d[ei] (?!tel|tél|cel|m[oó]vil|portable|fax|compte|cuenta|cont[oa])",
-  "no amount": " (no|nr|n|id|leid|euid|tel|fax|zip|plz|age|alter|dob|ip|cc) |num|núm|phone|tele|télé|mobil|handy|cell|post|code|date|datum|year|jahr|année|joined|since|seit|eintritt|birth|born|geb|time|rating|itude|gmtoff|dstoff|référence commande| (month|day|hour|minute|second) $"
+  "no amount": " (no|nr|n|id|leid|euid|tel|fax|zip|plz|age|alter|dob|ip|cc) |num|núm|phone|tele|télé|mobil|handy|cell|post|code|date|datum|year|jahr|année|joined|since|seit|eintritt|birth|born|geb|time|rating|itude|gmtoff|dstoff|référence commande|^ ([^ ]+ )?(month|day|hour|minute|second) $"
 };
 
 /** @type {Record<string, string>} */

@@ -69,13 +69,13 @@ function ballot(slip) {
 }
 
 /**
- * Tells a vote from its repeat, which has the same title.
+ * Tells a vote from its repeat, which has the same title. What replaces an item that was never opened is no repeat.
  * @typedef {{id: string, repeats?: string | null}} Attempt
- * @param {Attempt} vote @param {Attempt[]} all
+ * @param {Seat} seat @param {Attempt} vote @param {Attempt[]} all
  */
-function attemptTag({ id, repeats }, all) {
-  const isReplaced = all.some((other) => other.repeats === id);
-  if (!isReplaced && !repeats) return nothing;
+function attemptTag(seat, { id, repeats }, all) {
+  const isReplaced = seat.held.has(id) && all.some((other) => other.repeats === id);
+  if (!isReplaced && !(repeats && seat.held.has(repeats))) return nothing;
   return html` <span class="tag">${t(isReplaced ? "meeting.replaced" : "meeting.repeat")}</span>`;
 }
 
@@ -100,7 +100,7 @@ function agenda(seat) {
   };
   const line = (
     item,
-  ) => html`<li>${item.number ? `${item.number}. ` : nothing}${asWritten(item.title)}${attemptTag(item, items)}
+  ) => html`<li>${item.number ? `${item.number}. ` : nothing}${asWritten(item.title)}${attemptTag(seat, item, items)}
     ${amendsView(items.find(({ id }) => id === item.amends)?.title)}</li>`;
   return html`<details .open=${seat.isAgendaShown} @toggle=${onToggle}>
     <summary>${t("meeting.agenda")}</summary>${place ? html`<p>${asWritten(place)}</p>` : nothing}
@@ -312,6 +312,6 @@ function earlier(seat) {
   const held = [...seat.held.values()];
   const votes = held.filter(({ id }) => id !== seat.round?.id);
   const one = (vote) => html`<details @toggle=${({ target }) => target.open && seat.recall(vote.id)}>
-    <summary><bdi>${vote.title}</bdi>${attemptTag(vote, held)}</summary>${outcome(seat, vote)}</details>`;
+    <summary><bdi>${vote.title}</bdi>${attemptTag(seat, vote, held)}</summary>${outcome(seat, vote)}</details>`;
   return votes.length ? html`<h2>${t("meeting.earlier")}</h2>${votes.map(one)}` : nothing;
 }

@@ -53,6 +53,13 @@ async def test_a_refused_request_binds_no_key_and_the_order_of_fields_does_not_c
     await script.done("amendElection", {"description": "On Friday", "title": "Lunch", "version": 0})
 
 
+async def test_a_retry_may_spell_out_a_default(town):
+    script = Script(town)
+    draft = await script.done("draftElection", {"title": "Lunch"})
+    assert (await script.done("draftElection", {"title": "Lunch", "description": ""}))["id"] == draft["id"]
+    assert refusal_of(await script.send("draftElection", {"title": "Lunch", "description": "Late"})) == REUSED
+
+
 async def test_an_api_key_gets_the_same_check(town):
     owner, draft = await organiser(town)
     owner.api.bearer = (await create(owner, "limited"))["key"]

@@ -70,8 +70,10 @@ export class Rulings {
 
   /** Offers the dialog, if a ruling can be recorded. @param {Results} results */
   menuItem(results) {
-    const isPossible = !this.desk.isObserver && contestsWithRulings(results).length > 0;
-    return isPossible && { label: t(awaitsRuling(results) ? "rulings.tie" : "rulings"), onClick: this.open };
+    const kinds = contestsWithRulings(results).flatMap(({ rulings }) => rulings.map(({ kind }) => kind));
+    if (this.desk.isObserver || !kinds.length) return false;
+    const usualLabel = kinds.every((kind) => kind === "take_back") ? "rulings.take_back" : "rulings";
+    return { label: t(awaitsRuling(results) ? "rulings.tie" : usualLabel), onClick: this.open };
   }
 
   /** Draws the dialog with a link that opens it. @param {Results} results @param {{id: string}} vote A meeting's. */
