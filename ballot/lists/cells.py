@@ -137,6 +137,11 @@ def is_blank(cell: str) -> bool:
     return bool(_NO_ADDRESS.fullmatch(cell))
 
 
+def has_letter_or_digit(text: str) -> bool:
+    """Punctuation alone names nobody."""
+    return any(map(str.isalnum, text))
+
+
 def one_line(cell: str) -> str:
     """The text with single spaces for line breaks and control characters."""
     return (cell if cell.isprintable() and "  " not in cell else _GAPS.sub(" ", cell)).strip()

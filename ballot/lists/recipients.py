@@ -19,7 +19,7 @@ _FIELD = re.compile(rf"\s*(?:{PASTED['field']}) ?[:\uff1a]\s*", re.IGNORECASE)
 _MARK = re.compile(rf"\s*(?:(?:{PASTED['mark']})\s+|{PASTED['bullet']}\s*|[0-9]{{1,4}}[.)](?=[^\s@0-9]+ ))(?=\S)")
 _NUMBER = re.compile(r" *([0-9]{1,4}) (?=[^0-9,;|\t]+@)")
 _REWRITTEN = [(re.compile(pattern), plain) for pattern, plain in REWRITTEN.items()]
-_BARE_ADDRESS = re.compile(r"[\w.+-]+@[\w.-]+", re.ASCII)
+_BARE_ADDRESS = re.compile(r"[\w.+-]+@[\w.-]*\w", re.ASCII)
 _QUOTED = r""""(?:[^"\\<>]|\\.){0,300}"|"[^"]{0,300}>"(?=\s*<)|\([^()<>]{0,300}\)"""
 _ENTRY = re.compile(rf"((?:{_QUOTED}|<(?![^<>]{{0,300}}>)|[^,;<])*(?:<[^<>]*>(?: ?\([^()<>@]*\))?)?)\s*([,;]?)")
 _COMMENT_AFTER = re.compile(r"(?<=>) ?\([^()<>]*\)$")

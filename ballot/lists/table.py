@@ -8,7 +8,7 @@ from collections.abc import Iterable, Set
 from msgspec.structs import replace
 
 from ..voting.weight import Weight
-from .cells import bare, error_words, is_blank, is_error, name_beside, one_line, unescaped
+from .cells import bare, error_words, has_letter_or_digit, is_blank, is_error, name_beside, one_line, unescaped
 from .columns import NONE, Chosen, Column, Listing, Role, UnclearColumns, has_at, names_addresses
 from .doubts import LineQuestion
 from .eligibility import Doubt, cells_without_vote, doubtful_cells, require_answers
@@ -179,8 +179,9 @@ class TableReader:
         if not (self._listing.headings or self._chosen.name or self._chosen.number):
             return False
         is_alone = sum(map(bool, row.cells)) == 1
-        is_named = self._name(row) or (self._cell(row, "number") and not (is_alone and "name" in self._places))
-        return bool(is_named) and "@" not in self._name(row)
+        name, number = self._name(row), self._cell(row, "number")
+        is_named = name or (number and not (is_alone and "name" in self._places))
+        return bool(is_named) and has_letter_or_digit(name + number) and "@" not in name
 
     def _name(self, row: Row) -> str:
         first, name = self._cell(row, "first_name"), self._cell(row, "name")

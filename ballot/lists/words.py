@@ -151,8 +151,10 @@ REWRITTEN = {
     rf"(@[^\s@,;]{{1,255}}) / (?={_ADDRESS})": r"\1, ",
     r'^[^@<>",;:\t]{1,40}[:\uff1a] *;?,? *(?=[^:\t@]{1,200}@[^:\t@]{1,300}@[^:\t]{1,300})': "",
     rf"(@[^@]{{1,300}}[,;] {_ADDRESS})\.$": r"\1",
+    rf"(>[^@]{{1,300}}<{_ADDRESS}>)\.$": r"\1",
+    rf"^({_ADDRESS}\.[A-Za-z]{{2,63}})\.$": r"\1",
 }
 """How programs and people write recipients, and the plain form of that. In order: a quoted mail; a link with a subject;
 one in Markdown or Outlook; other brackets; other quotes; a remark after the name; other commas and semicolons;
-"and"; slashes; any label before several recipients; the full stop after them.
+"and"; slashes; any label before several recipients; the full stop after them, or after an address alone on its line.
 """

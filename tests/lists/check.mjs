@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { checkList } from "../../web/lists/checking/check.mjs";
 import { sourceOf } from "../../web/lists/source.mjs";
 
-for (const { bytes, choices } of JSON.parse(readFileSync(0, "utf8"))) {
+for (const { bytes, choices, needsAddresses = true } of JSON.parse(readFileSync(0, "utf8"))) {
   const source = await sourceOf(Uint8Array.from(Buffer.from(bytes, "hex"))).catch((unclear) => unclear);
-  const result = checkList(source, choices, { groups: [], needsAddresses: true });
+  const result = checkList(source, choices, { groups: [], needsAddresses });
   const { uses, voters, isClean, isSettled } = result;
   const rows = result.outcomes.map(({ entry, kind, cause, voter }) => ({
     line: entry.row.line,

@@ -44,6 +44,7 @@ RECIPIENTS = {
             f"> To: Eva Lund <{EVA}>, Max Roth\n> <{MAX}>, Ines Diaz <{INES}>",
             f"Committee: Eva Lund <{EVA}>, Max Roth <{MAX}> and Ines Diaz <{INES}>;",
             f"“Eva Lund” <{EVA}>\uff0c« Max Roth » <{MAX}>\uff1b„Ines Diaz“ \uff1c{INES}\uff1e",
+            f"Eva Lund <{EVA}>, Max Roth <{MAX}>, Ines Diaz <{INES}>.",
             f"1 Eva Lund {EVA}\n2 Max Roth {MAX}\n3 Ines Diaz {INES}",
             f"1.Eva Lund - {EVA}\n2 - Max Roth - {MAX}\nc) Ines Diaz <{INES}>",
             f"☐ Eva Lund <{EVA}>\n➢Max Roth <{MAX}>\n#3 Ines Diaz <{INES}>",
@@ -55,10 +56,14 @@ RECIPIENTS = {
             f"Members: {EVA}, {MAX} and {INES}.",
             f"undisclosed-recipients:;, {EVA}<mailto:{EVA}>, {MAX} / {INES}",
             f"{EVA}\u3001{MAX}\u060c {INES}",
+            f"{EVA}.\n{MAX}\n{INES}.",
             f"•{EVA}\n•{MAX}\n•{INES}",
             f"mailto:{EVA},{MAX},{INES}?subject=Vote",
         )
     },
+    "a sentence that ends in an address": naming(
+        f"Eva Lund {EVA}\nMax Roth {MAX}\nPlease write to {UWE}.", *NAMED[:2], refused={3: "address"}
+    ),
     "a remark after a name": naming(
         f"Eva Lund (Flat 2) {EVA}\nMax Roth {MAX}", f"|Eva Lund (Flat 2)|{EVA}|1||", NAMED[1]
     ),
@@ -72,6 +77,8 @@ HALE = "First Name,Middle Name,Last Name,Suffix,Email\n" + "".join(
     f"John,{middle},Hale,{suffix},{MAX}\n" for middle, suffix in (("A.", "Sr."), ("B.", "Jr."), ("B.", "Jr."))
 )
 EXPORTS = {
+    "a full stop for a name": naming("Name\nEva\n.\nMax", "|Eva||1||", "|Max||1||", refused={3: "missing"}),
+    "a number without a proper name": naming("Member no;Name\n7;Eva\n8;?", "7|Eva||1||", "8|?||1||"),
     "a family in one order": naming(
         "Référence commande;Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur;Email payeur;Tarif\n"
         f"501;Roux;Anne;Roux;Anne;{EVA};Adulte\n501;Roux;Paul;Roux;Anne;{EVA};Adulte\n"

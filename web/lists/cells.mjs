@@ -129,5 +129,8 @@ export function unescaped(cell) {
 /** Whether the cell is empty, or says that there is no address. */
 export const isBlank = (cell) => NO_ADDRESS.test(cell);
 
+/** Punctuation alone names nobody. @param {string} text */
+export const hasLetterOrDigit = (text) => /[\p{L}\p{N}]/u.test(text);
+
 /** The text with single spaces for line breaks and control characters. */
 export const oneLine = (cell) => cell.replace(GAPS, " ").trim();

@@ -26,19 +26,23 @@ export const hasField = (line) => FIELD.test(line);
 
 /**
  * The text without "To:" and the marks of a list. A recipient that is broken over two lines moves to the second.
+ * `fragments` has the numbers of the lines on which such a move leaves no address.
  * @param {string} text
  */
 export function unwrapped(text) {
   const lines = unnumbered(
     text.split(/\r\n|\n|\r/).map((line) => rewritten(line).replace(FIELD, "").replace(MARK, "")),
   );
+  /** @type {Set<number>} */
+  const fragments = new Set();
   for (let at = 1; at < lines.length; at += 1) {
     const [above, below] = [lines[at - 1], lines[at]];
     if (!below.includes("<") || !continues(above, below)) continue;
     const start = hasOpenQuote(above) ? above.lastIndexOf('"') : (piecesOf(above).at(-1)?.start ?? 0);
     [lines[at - 1], lines[at]] = [above.slice(0, start), `${above.slice(start).trim()} ${below.trim()}`];
+    if (!lines[at - 1].includes("@")) fragments.add(at);
   }
-  return lines.map((line) => line.replace(/> ?[,;] *$/, ">")).join("\n");
+  return { plain: lines.map((line) => line.replace(/> ?[,;] *$/, ">")).join("\n"), fragments };
 }
 
 /** @param {string} line */

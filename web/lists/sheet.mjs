@@ -3,10 +3,11 @@
 import { trimmed } from "./cells.mjs";
 
 /**
- * @typedef {{line: number, text: string, cells: string[], isFaulty?: boolean, isHidden?: boolean,
+ * @typedef {{line: number, text: string, cells: string[], isFaulty?: boolean, isFragment?: boolean, isHidden?: boolean,
  *   numbers?: Record<number, string>, merged?: number[]}} Row `line` counts from 1. The last three come from workbooks.
  *   `numbers` has, by place, the plain number of each cell whose text would not be read as that number. `merged` has the
- *   places whose content belongs to a cell that begins in a row above.
+ *   places whose content belongs to a cell that begins in a row above. `isFragment`: it has no address and was cut out of a
+ *   longer line, so it may be only a part of a name.
  * @typedef {{rows: Row[], hiddenColumns?: Set<number>, isHidden?: boolean}} Worksheet The rows that are not empty, and
  *   the places of the columns that a spreadsheet does not show.
  */

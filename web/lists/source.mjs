@@ -41,8 +41,10 @@ export function sheetOf(reading, source, chosen) {
 function textSheet(text) {
   const rows = textRows(text, fit);
   if (hasHeadings(rows)) return { rows };
-  const plain = unwrapped(text);
-  return { rows: plain === text ? rows : textRows(plain, fit), isFromMail: hasField(rows[0]?.text ?? "") };
+  const { plain, fragments } = unwrapped(text);
+  const plainRows = plain === text ? rows : textRows(plain, fit);
+  for (const row of plainRows) if (fragments.has(row.line)) row.isFragment = true;
+  return { rows: plainRows, isFromMail: hasField(rows[0]?.text ?? "") };
 }
 
 /**

@@ -1,7 +1,7 @@
 // @ts-check
 // Reads the rows of a list of voters whose columns have their roles. `lists/table.py` does the same.
 
-import { bare, isBlank, isError, nameBeside, oneLine, unescaped } from "./cells.mjs";
+import { bare, hasLetterOrDigit, isBlank, isError, nameBeside, oneLine, unescaped } from "./cells.mjs";
 import { hasAt, NONE, namesAddresses } from "./columns.mjs";
 import { LineQuestion } from "./doubts.mjs";
 import { doubtfulCells } from "./eligibility.mjs";
@@ -168,8 +168,9 @@ export class TableReader {
   #namesSomebody(row) {
     if (!(this.headings.length || this.chosen.name || this.chosen.number)) return false;
     const isAlone = count(row.cells, Boolean) === 1;
-    const isNamed = this.#name(row) || (this.#cell(row, "number") && !(isAlone && this.reading.roles.name));
-    return Boolean(isNamed) && !this.#name(row).includes("@");
+    const [name, number] = [this.#name(row), this.#cell(row, "number")];
+    const isNamed = name || (number && !(isAlone && this.reading.roles.name));
+    return Boolean(isNamed) && hasLetterOrDigit(name + number) && !name.includes("@");
   }
 
   /** @param {Row} row */

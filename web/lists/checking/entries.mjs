@@ -3,6 +3,7 @@
 
 import {
   bare,
+  hasLetterOrDigit,
   isAddress,
   isBlank,
   isError,
@@ -231,7 +232,7 @@ export class EntryReader {
     const numberCell = oneLine(this.#cell(row, "number"));
     const number = this.hasFloats ? numberCell.replace(/\.0$/, "") : numberCell;
     const weight = this.#weight(row);
-    const isSomebody = this.trustsNames && Boolean(name || number) && name === wholeCell;
+    const isSomebody = this.trustsNames && !row.isFragment && hasLetterOrDigit(name + number) && name === wholeCell;
     const lack = !written && isSomebody ? this.setting.needsAddresses && "noAddress" : "badAddress";
     const details = { number, name, group: oneLine(group).normalize(), weight };
     return {

@@ -2,7 +2,7 @@
 // Lays a file or a pasted text out as headings and cells. The recipients of a mail get a row each.
 
 import { bare, isAddress, nameBeside } from "../cells.mjs";
-import { columnsOf, divide, hasHeadings } from "../columns.mjs";
+import { columnsOf, divide, hasHeadings, namesAddresses } from "../columns.mjs";
 import { isAscii } from "../members.mjs";
 import { areRecipients, recipients } from "../recipients.mjs";
 import { Unclear } from "../sheet.mjs";
@@ -36,6 +36,8 @@ import { sheetOf } from "../source.mjs";
  */
 
 const MAX_TOP_ROWS = 20;
+/** As in "Berg, Ada" or "van Dam, Els". With several words on both sides, the comma may stand between two people. */
+const SURNAME_FIRST = /^(?:[^\s,;@]+ ?,[^,;@]+|[^,;@]+, *[^\s,;@]+)$/;
 
 /** @param {Source | Unclear} source @param {Layout} layout @returns {Grid} */
 export function readGrid(source, layout) {
@@ -87,8 +89,20 @@ function listingOf(rows, hiddenColumns, headingLine) {
 }
 
 /** Gives each recipient a row, and numbers those, because a line may have many. @param {Row[]} rows @returns {Row[]} */
-const rowForEach = (rows) =>
-  rows.flatMap(({ text }) => recipients(text)).map((text, place) => ({ line: place + 1, text, cells: [text.trim()] }));
+function rowForEach(rows) {
+  const headings = hasHeadings(rows) ? divide(rows).headings : [];
+  const areNoName = headings.length > 1 || headings.some(namesAddresses);
+  return rows
+    .flatMap((row) => piecesOf(row, areNoName && row.cells === headings))
+    .map(({ text, isFragment }, place) => ({ line: place + 1, text, cells: [text.trim()], isFragment }));
+}
+
+/** Divides a line into recipients. Without an address, only a whole line names a member. @param {Row} row @param {boolean} isHeadings */
+function piecesOf({ text: line, isFragment }, isHeadings) {
+  const pieces = SURNAME_FIRST.test(line.trim()) ? [line] : recipients(line);
+  const isWholeLine = pieces.length === 1 && !isFragment && !isHeadings;
+  return pieces.map((text) => ({ text, isFragment: !isWholeLine && !text.includes("@") }));
+}
 
 /** Parts each recipient into a name and an address. Without any name there is one column. @param {Row[]} recipientRows */
 function recipientGrid(recipientRows) {
@@ -97,9 +111,10 @@ function recipientGrid(recipientRows) {
     return cell.includes("@") ? [nameBeside(cell), bare(cell)] : [cell, ""];
   });
   const hasNames = pairs.some(([name]) => name);
-  const rows = recipientRows.map(({ line, text }, place) => ({
+  const rows = recipientRows.map(({ line, text, isFragment }, place) => ({
     line,
     text,
+    isFragment,
     cells: pairs[place].slice(hasNames ? 0 : 1),
   }));
   const columns = (rows[0]?.cells ?? []).map((_, place) => ({

@@ -1,7 +1,7 @@
 // @ts-check
 // Gives every row of a list one outcome: a voter, part of another voter, left out, or undecided.
 
-import { bare, nameAndAddress, normalAddress, oneLine } from "../cells.mjs";
+import { bare, hasLetterOrDigit, nameAndAddress, normalAddress, oneLine } from "../cells.mjs";
 import { nameKey } from "../likeness.mjs";
 import { LONGEST_NAME } from "../members.mjs";
 import { normalWeight, sumOf } from "../weights.mjs";
@@ -74,7 +74,7 @@ const OF_OTHER_PEOPLE = ["sameAddress", "namesakes"];
 export const OF_ONE_PERSON = ["sameName", "namesake", "namesakes", "unnamed", "repeated"];
 
 /** Whether the entry could be stored: it can be read, and says who it is. @param {Entry} entry */
-export const canVote = ({ fault, email, name, number }) => !fault && Boolean(email || name || number);
+export const canVote = ({ fault, email, name, number }) => !fault && Boolean(email || hasLetterOrDigit(name + number));
 
 /**
  * Decides about each entry in turn. All voters that it returns differ for the nodes.

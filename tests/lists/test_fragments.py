@@ -1,0 +1,74 @@
+"""A part of a name, or a punctuation mark, is no voter. A member without an address is one."""
+
+import json
+from typing import Any
+
+import pytest
+
+from ballot.lists.columns import Chosen
+from ballot.lists.roll import read_roll
+from tests.support import node
+from tests.support.checked_lists import Result, labels
+from tests.support.lists import A, B, C
+
+pytestmark = pytest.mark.slow
+
+EVERY_ADDRESS = {"isEveryAddress": True}
+NAMES_CHOSEN = {"columns": {1: "name"}}
+TWO_RECIPIENTS = f"Max Moor <{A}>, Oli Oak <{B}>"
+
+
+def check(text: str, choices: dict[str, Any], *, needs_addresses: bool = False) -> Result:
+    data = [{"bytes": text.encode().hex(), "choices": choices, "needsAddresses": needs_addresses}]
+    result: Result = node.run("tests/lists/check.mjs", data=json.dumps(data))[0]
+    return result
+
+
+def without_address(result: Result) -> list[str]:
+    return [voter["name"] for voter in result["voters"] if not voter["email"]]
+
+
+@pytest.mark.parametrize("needs_addresses", [False, True])
+@pytest.mark.parametrize(
+    ("text", "choices"),
+    [
+        (f"Max Moor <{A}>, Van Nash, Ned Otto <{C}>, Oli Oak <{B}>.", {}),
+        (f"Max Moor <{A}>, Van Nash, Ned Otto <{C}>, Oli Oak <{B}>", NAMES_CHOSEN),
+        (f"Moor,Max,{A}\nNash,Ned,{B},{C}", EVERY_ADDRESS),
+        (f"Name,Email\nMax,{A}\nNed,{B}\nOli,{C}", EVERY_ADDRESS),
+        (f"{TWO_RECIPIENTS}\nVan Nash, Ned Otto\n<{C}>", {}),
+        (f"Max Moor <{A}>\nOli Oak <{B}>\nNash, Ned\n<{C}>", {}),
+        (f"{TWO_RECIPIENTS}, Ned <{C}>\nAnn Lee, Van Holt, Bo Jo", {}),
+    ],
+)
+def test_a_piece_of_a_line_gets_no_vote_and_opens_the_table(
+    text: str, choices: dict[str, Any], needs_addresses: bool
+) -> None:
+    result = check(text, choices, needs_addresses=needs_addresses)
+    assert sorted(voter["email"] for voter in result["voters"]) == sorted([A, B, C])
+    assert not result["isClean"]
+
+
+def test_a_tick_gives_a_vote_to_a_name_between_recipients() -> None:
+    result = check(f"Max Moor <{A}>, Uwe Ott, Oli Oak <{B}>", {"ticks": {"badAddress": {"2": True}}})
+    assert without_address(result) == ["Uwe Ott"]
+
+
+@pytest.mark.parametrize("choices", [{}, EVERY_ADDRESS])
+@pytest.mark.parametrize("name", ["Petra Novak", "Novak, Petra", "van Dam, Els", "李伟"])
+def test_a_member_on_a_line_of_her_own_gets_a_code(name: str, choices: dict[str, Any]) -> None:
+    result = check(f"{TWO_RECIPIENTS}\n{name}", choices)
+    assert (without_address(result), result["isClean"]) == ([name], True)
+
+
+@pytest.mark.parametrize("text", ["Ada Berg\n.\nBo Lind", "Name\nAda Berg\n…\nBo Lind"])
+def test_punctuation_gets_no_code_even_if_it_is_ticked(text: str) -> None:
+    for choices in ({}, {"answers": {"badAddress": True, "remark": True}}):
+        result = check(text, choices)
+        assert (labels(result), result["isClean"]) == (["Ada Berg", "Bo Lind"], False)
+
+
+@pytest.mark.parametrize("chosen", [Chosen(), Chosen(email="all")])
+def test_the_command_takes_no_piece_of_a_line_for_a_member(chosen: Chosen) -> None:
+    upload = read_roll(f"Max Moor <{A}>, Van Nash, Ned Otto <{C}>, Oli Oak <{B}>.".encode(), chosen=chosen)
+    assert [member.email for member in upload.members] == [A, C, B]
