@@ -28,6 +28,7 @@ from ..voting.scheme import schemes
 from .config import Belongings, HostConfig, HostError, HostFolder, replace_file
 from .dumps import dump_command, private_file
 from .health import NO_ANSWER, ledger_status
+from .log_check import find_damage
 from .retention import BackupRecord, ElectionSteps, outdated, read_records, records_in
 from .servers import node_settings
 
@@ -129,6 +130,7 @@ def make_backup(folder: HostFolder, config: HostConfig, dsn: str, programs: Path
                 history=sha256(recovery).hexdigest()[:16] if recovery else "",
                 sha256=hash_of(draft),
                 key=config.backup_key,
+                damage=find_damage(folder, dsn, snapshot),
             )
             replace_file(backups / record.record_name, msgspec.json.encode(record))
             draft.rename(file)

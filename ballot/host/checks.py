@@ -342,9 +342,20 @@ def backup_folder(folder: HostFolder, config: HostConfig) -> None:
         )
 
 
+def backup_log(records: list[BackupRecord]) -> None:
+    """Raises HostError if the newest backup was made from a damaged log."""
+    if records and records[-1].damage:
+        raise HostError(
+            f"the newest backup has a damaged log, because {records[-1].damage}. No backup is deleted while that "
+            "lasts. On a single server, restore an earlier one. With three hosts, run `ballot host resync`, and then "
+            "`ballot host backup`"
+        )
+
+
 def backup(records: list[BackupRecord], now: datetime) -> str:
     if not records:
         raise HostError("there is no backup: run `ballot host backup`, which says what hinders it")
+    backup_log(records)
     said = f"the newest backup is of {records[-1].at:%Y-%m-%d %H:%M} UTC"
     if is_from_the_future(records[-1], now):
         raise HostError(f"{said}, which is still to come: see that the clock is right, and run `ballot host backup`")

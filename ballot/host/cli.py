@@ -380,7 +380,7 @@ def backup(folder: HostFolder, file: BinaryIO | None) -> None:
     import psycopg
 
     from . import checks, offsite
-    from .backup import make_backup
+    from .backup import make_backup, own_records
     from .restore import rehearse
     from .servers import database
     from .setting_up import ask_secret
@@ -398,6 +398,7 @@ def backup(folder: HostFolder, file: BinaryIO | None) -> None:
             say(str(make_backup(folder, config, dsn, programs)))
         if config.copy_to:
             offsite.copy_newest(folder, config)
+        checks.backup_log(own_records(folder, config))
         checks.backup_folder(folder, config)
 
 

@@ -149,6 +149,10 @@ class HostFolder:
         return self.keys / "shared" / "ca_certificate"
 
     @property
+    def data_key(self) -> Path:
+        return self.keys / "shared" / "data_key"
+
+    @property
     def smtp_password(self) -> Path:
         return self.keys / "shared" / "smtp_password"
 

@@ -16,13 +16,15 @@ import msgspec
 import psycopg
 from psycopg import AsyncConnection
 
-from ..ledger.format.entry import Entry
+from ..ledger.format.entry import Entry, EntryError
+from ..ledger.store.damage import PartLost
 from ..node.config import Settings
 from ..node.recover import describe_second_steps, end_api_keys, recover, recoveries_to_accept, without_duties
 from ..projections.accounts.people import addresses_of
 from ..projections.db.private import PrivateReader
 from ..projections.db.rows import column
 from ..projections.elections import committee
+from ..projections.engine.rebuild import Rebuild
 from ..voting.tables import ids_in
 from .admins import holders_of
 from .backup import BackupHead, open_backup
@@ -75,7 +77,7 @@ def restore(
             others = {one.node: (one.name, config.peer_port) for one in head.belongings.config.hosts}
             others.pop(config.node, None)
             settings = replace(servers.node.settings, peers=others)
-            recovery, said = asyncio.run(_go_on(settings, force=is_rehearsal))
+            recovery, said = asyncio.run(_go_on(settings, is_rehearsal=is_rehearsal))
             if accepted := recoveries_to_accept(settings, recovery):
                 config = msgspec.structs.replace(config, accept_recovery=accepted)
                 said.append("The pages accept this recovery. Make any pages in one file again, with --accept-recovery.")
@@ -138,9 +140,33 @@ async def _what_may_be_back(settings: Settings) -> list[str]:
     ]
 
 
-async def _go_on(settings: Settings, *, force: bool) -> tuple[Entry, list[str]]:
+async def _rebuild_tables(settings: Settings, *, is_rehearsal: bool) -> list[str]:
+    """Recreates the tables from the log, because damage to them could let an election go on that has lost votes.
+
+    If a private part is lost, the tables stay, since they still have what it said. That gives a warning, and fails a
+    rehearsal with HostError.
+    """
+    try:
+        async with Rebuild.begin(settings.dsn, settings.vault()) as rebuild:
+            await rebuild.replay(lambda applied, target: None)
+            if rebuild.loss:
+                raise rebuild.loss
+            await rebuild.finish(lambda applied, target: None)
+    except PartLost as loss:
+        warning = f"this backup has lost the private part of entry {loss.first}, which an earlier backup may still have"
+        if is_rehearsal:
+            raise HostError(warning) from loss
+        return [f"WARNING: {warning}. Without that part, the tables could not be checked."]
+    return []
+
+
+async def _go_on(settings: Settings, *, is_rehearsal: bool) -> tuple[Entry, list[str]]:
     """Recovers, and settles the elections. Returns the recovery's entry, and what the operator is told."""
-    entry = await recover(settings, force=force, confirm=lambda plan: True, restored=True)
+    try:
+        entry = await recover(settings, force=is_rehearsal, confirm=lambda plan: True, restored=True)
+        warnings = await _rebuild_tables(settings, is_rehearsal=is_rehearsal)
+    except EntryError as error:
+        raise HostError(f"the log in this backup is damaged, so try an earlier backup ({error})") from error
     assert entry is not None
     said = [
         f"Entry {entry.index} of the public log says for ever that what came after the backup is lost.",
@@ -150,4 +176,4 @@ async def _go_on(settings: Settings, *, force: bool) -> tuple[Entry, list[str]]:
     async with without_duties(settings, entry.index):
         said.append(await end_api_keys(settings))
         said += await settle_elections(settings)
-    return entry, said
+    return entry, [*said, *warnings]

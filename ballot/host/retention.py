@@ -35,6 +35,7 @@ class BackupRecord(msgspec.Struct, frozen=True):
     `index` is the last entry of its log, and `serial` counts the backups of a folder. `server` tells apart those who
     share a folder, and `history` changes with each restore. Records of version 0.2.0 have none of these four.
     `sha256` is the file's hash, and `key` the public key that it is encrypted to. Records of 0.3.0 lack both.
+    `damage` says what was wrong with the server's log, and so is wrong with the backup's.
     """
 
     name: str
@@ -48,6 +49,7 @@ class BackupRecord(msgspec.Struct, frozen=True):
     history: str = ""
     sha256: str = ""
     key: str = ""
+    damage: str = ""
 
     @property
     def record_name(self) -> str:
@@ -90,7 +92,8 @@ def newest_beside(file: Path) -> BackupRecord | None:
     one before. That is good enough for advice, which deletes nothing.
     """
     server = next((record.server for record in read_records(file.parent) if record.name == file.name), "")
-    records = sorted(records_in(file.parent, server or None), key=lambda record: (record.index, record.at))
+    sound = [record for record in records_in(file.parent, server or None) if not record.damage]
+    records = sorted(sound, key=lambda record: (record.index, record.at))
     last_of_history = {(record.server, record.history): record for record in records}
     return max(last_of_history.values(), key=lambda record: record.at, default=None)
 
@@ -115,8 +118,11 @@ def is_due(records: list[BackupRecord], progress: ElectionSteps, now: datetime, 
 def outdated(records: Iterable[BackupRecord], newest: BackupRecord) -> list[BackupRecord]:
     """Backups that could link votes to voters where `newest` cannot, and those that are too many.
 
-    `newest` is known to be whole, and is never among them. Nor are those of another server.
+    The file of `newest` is known to be whole, and it is never among them. Nor are those of another server. If its log
+    is damaged, it replaces none.
     """
+    if newest.damage:
+        return []
     others = (record for record in records if record.name != newest.name and record.is_of(newest.server))
     ours = _in_order(others, newest)
     since_restore = [record for record in ours if record.is_continued_by(newest)]

@@ -129,6 +129,7 @@ class Backups:
             if is_needed or (is_elsewhere and records_in(folder.own_backups, backup.server_id(folder, config))):
                 self._say(f"backup: {backup.make_backup(folder, config, postgres.dsn, postgres.programs)}")
                 self.records = backup.own_records(folder, config)
+            checks.backup_log(self.records)
             checks.backup_folder(folder, config)
 
     def check_for_stall(self) -> None:

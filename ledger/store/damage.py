@@ -46,6 +46,7 @@ class PartLost(Exception):
             f"the private part of entry {min(indexes)}{others} is damaged or missing, and no other node gave a copy. "
             "Start any node that is stopped. Otherwise only a backup has it"
         )
+        self.first = min(indexes)
 
 
 def damaged_entry(index: int, reason: str) -> LogDamaged:

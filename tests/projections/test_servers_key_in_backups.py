@@ -16,8 +16,9 @@ pytestmark = pytest.mark.cluster
 
 
 async def test_the_backups_between_the_opening_and_the_erasure_are_deleted_even_without_a_ballot(
-    dsn, postgres, tmp_path
+    dsn, postgres, tmp_path, monkeypatch
 ):
+    monkeypatch.setattr("ballot.host.backup.find_damage", lambda *_: "")  # This leader keeps its log in memory.
     folder, leader = HostFolder(tmp_path / "data"), Leader(dsn)
     config = HostConfig(name=NAME, smtp="", sender="", admin="", backup_key=new_key()[1])
     folder.make()

@@ -12,7 +12,16 @@ import pytest
 from ballot.host.backup import BackupHead, move_backups, new_key, recipient_of
 from ballot.host.config import Belongings, HostConfig, HostError, HostFolder
 from ballot.host.restore import restore
-from ballot.host.retention import DAYS_KEPT, NEWEST_KEPT, BackupRecord, ElectionSteps, is_due, outdated, records_in
+from ballot.host.retention import (
+    DAYS_KEPT,
+    NEWEST_KEPT,
+    BackupRecord,
+    ElectionSteps,
+    is_due,
+    newest_beside,
+    outdated,
+    records_in,
+)
 from ballot.projections.scheme import may_go_on
 from ballot.voting.drafts.draft import ElectionDraft
 from tests.support.hosting import store_backup
@@ -43,6 +52,14 @@ def test_one_from_the_voting_days_goes_as_soon_as_a_later_one_cannot_link_those_
     before, during, both = made(0), made(1, "board"), made(2, "board", "statutes")
     assert outdated([before, during, both], both) == []
     assert outdated([before, during, both], made(3, "statutes")) == [during, both], "though another vote goes on"
+
+
+def test_a_backup_of_a_damaged_log_replaces_none_and_is_not_recommended(tmp_path: Path) -> None:
+    sound = made(0, "board")
+    damaged = made(1, damage="entry 5 is changed")
+    assert outdated([sound], damaged) == []
+    store_backup(tmp_path, sound)
+    assert newest_beside(store_backup(tmp_path, damaged)) == sound
 
 
 def test_only_so_many_are_kept() -> None:
