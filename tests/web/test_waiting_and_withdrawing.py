@@ -139,6 +139,28 @@ async def test_a_candidate_withdraws_from_an_open_ballot_and_the_organiser_start
         await start_the_count(sue.page)
 
 
+async def test_a_voter_who_was_not_offered_a_name_is_told_when_it_stands_again(club):  # noqa: F811
+    town = club.town
+    polls = Polls(town, club.chromium)
+    name = await club.draft("wilma@example.org", "walt@example.org")
+    election = unb64(name)
+    await town.organiser.open(election)
+    await town.organiser.withdraw_candidate(election, 0, "Grace")
+    async with polls.phone(PATIENT) as phone:
+        ballot = await polls.enter(phone, "wilma@example.org", f"{club.url}/vote/#{name}")
+        await ballot.tap("#question-0 .rank >> text=Katherine")
+        await ballot.tap("button.main")
+        await ballot.wait_for_selector("text=Cast my vote")
+        await town.organiser.withdraw_candidate(election, 0, "Grace", undo=True)
+        await ballot.tap("text=Cast my vote")
+        await ballot.wait_for_selector("text=Standing again: Grace. Please check your answer.")
+        assert (await town.organiser.election(election))["cast"] == 0
+        await look(ballot, "standing-again")
+        await ballot.tap("#question-0 .rank >> text=Grace")
+        await ballot.tap("button.main")
+        await cast(ballot)
+
+
 async def test_trustees_are_called_only_when_the_time_of_the_count_has_come(club, tmp_path):  # noqa: F811
     town, voter = club.town, await club.town.voter()
     otto = Shell(town, tmp_path, "oswin@example.org", "organiser", "--login", str(tmp_path / "login"))

@@ -169,7 +169,7 @@ export class Slip extends Paper {
       const election = await this.#readCorrections();
       this.#isUnsealed = false;
       if (!election) return this.show("stopped");
-      // A withdrawal of a marked candidate has led back to the ballot.
+      // If a marked candidate has withdrawn, or one stands again, the voter is back at the ballot.
       if (this.screen !== "sending" || this.stopsForNotice(this.#noticeSeen)) return;
       if (this.canHandOver) await this.#voter.keep(this.id, { wasRequested: true });
       if (!(await this.seal(this.#voter, election))) return this.show("elsewhere");

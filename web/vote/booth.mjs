@@ -430,7 +430,7 @@ export class Booth extends Paper {
       const voter = await this.voter();
       await this.#hearOfCorrections();
       await this.#readCorrections();
-      // A withdrawal of a marked candidate has led back to the ballot.
+      // If a marked candidate has withdrawn, or one stands again, the voter is back at the ballot.
       if (this.screen !== "review" || this.stopsForNotice(noticeSeen)) return;
       this.#isCasting = true;
       if (!(await this.seal(voter, this.election))) return this.signedIn();

@@ -139,9 +139,26 @@ export class Paper {
   /** Shows corrections that came while the voter had the ballot. @param {Paper["corrected"]} corrected */
   correct(corrected) {
     this.isNoticeNew ||= this.notice !== (corrected?.notice ?? "");
+    const withdrawnBefore = this.corrected?.withdrawn ?? {};
     this.corrected = corrected;
-    if (this.unmarkWithdrawn()) this.change(Number(Object.keys(this.errors)[0]));
+    const hasReinstated = this.#pointOutReinstated(withdrawnBefore);
+    if (this.unmarkWithdrawn() || hasReinstated) this.change(Number(Object.keys(this.errors)[0]));
     else this.page.update();
+  }
+
+  /**
+   * Names the candidates who stand again at their questions, since the voter was not offered them. Returns whether there are any.
+   * @param {Record<number, string[]>} withdrawnBefore
+   */
+  #pointOutReinstated(withdrawnBefore) {
+    let hasAny = false;
+    for (const number of this.asked) {
+      const names = (withdrawnBefore[number] ?? []).filter((name) => !this.withdrawnFrom(number).includes(name));
+      if (!names.length) continue;
+      this.errors[number] = t("vote.reinstated", { names: names.join(", ") });
+      hasAny = true;
+    }
+    return hasAny;
   }
 
   /** Whether a notice has come since the voter saw this one. Then the review shows it, and nothing is cast yet. */
