@@ -193,7 +193,7 @@ class CountReport:
         if (absent := self.result.get("whole", 0) - self.result["ballots"]) > 0:  # The shares are of them too.
             invalid = 0 if self.is_weighted or self.question.groups else self.invalid
             rows.append((words("minutes.not_voted"), [self._votes(absent - invalid)]))
-        [table] = self._split([words(self._unit)], rows, with_total=True, first=first)
+        [table] = self._split([words(self._unit)], rows, total="minutes.total", first=first)
         return self._with_shares(table)
 
     def _with_shares(self, table: TableBlock) -> TableBlock:
@@ -222,7 +222,7 @@ class CountReport:
         labels = [words("minutes.stage", number=entry["round"]) for entry in rounds]
         labels = labels if len(rounds) > 1 or self.is_recount else [words("charts.first_preferences")]
         caption = words("minutes.stages") if any(None in votes for _, votes in rows) else ""
-        return self._split(labels, [*rows, *self._uncounted(len(rounds))], with_total=True, caption=caption)
+        return self._split(labels, [*rows, *self._uncounted(len(rounds))], total="minutes.total", caption=caption)
 
     def _sums(self) -> Iterator[TableBlock]:
         """Marks or points, of which a ballot gives several. STAR has a final after each round of points."""
@@ -232,7 +232,9 @@ class CountReport:
         level = [entry["inactive"].get("no_preference") for entry in self.result["rounds"]]
         undecided = [None if votes is None else self._votes(votes) for votes in level]
         rows = [*self._by_round(), *([(words("charts.level"), undecided)] if any(undecided) else [])]
-        tables = self._split(labels, rows, with_total=True)
+        # A share counts once for each tick, so their sum can exceed all the shares that there are.
+        repeats_shares = self._traits.ticks and totals_are_shares(self.question, self.is_weighted)
+        tables = self._split(labels, rows, total="minutes.total.marks" if repeats_shares else "minutes.total")
         return map(self._with_shares, tables) if self._traits.ticks else tables
 
     def _grades(self) -> Iterator[TableBlock]:
@@ -275,10 +277,11 @@ class CountReport:
         labels: Sequence[str],
         rows: Sequence[Row],
         *,
-        with_total: bool = False,
+        total: str = "",
         first: str | None = None,
         caption: str = "",
     ) -> Iterator[TableBlock]:
+        """Yields as many tables as the columns need. `total` is the key of the label for a row of sums, if any."""
         words = self.words
         heading = TableColumn(words(for_subject("minutes.candidate", self.question)) if first is None else first)
         for start in range(0, len(labels), COLUMNS_PER_TABLE):
@@ -289,9 +292,9 @@ class CountReport:
                 for name, votes in part
             ]
             sums = [sum(filter(None, column)) for column in zip(*(votes for _, votes in part), strict=True)]
-            total = [words("minutes.total"), *map(words.number, sums)] if with_total else []
+            last_row = [words(total), *map(words.number, sums)] if total else []
             columns = [heading, *(TableColumn(label, numeric=True) for label in labels[shown])]
-            yield TableBlock(columns, cells, total, "" if start else caption)
+            yield TableBlock(columns, cells, last_row, "" if start else caption)
 
     @property
     def _order(self) -> list[int]:

@@ -84,6 +84,13 @@ def test_no_lot_is_said_to_have_decided_a_tie_with_none_of_these():
     assert sentences(record_of(question, counted.result), "method") == ["Tied: Cy and None of these."]
 
 
+@pytest.mark.parametrize(("is_weighted", "label"), [(False, "Total"), (True, "Sum over all marks")])
+def test_shares_that_count_for_several_ticks_are_not_called_a_total(is_weighted, label):
+    question = Question("Who?", "approval", ["Ada", "Bo", "Cy"], 2, {"seats": 2})
+    [table] = report(question, [((0, 1), 10), ((0, 2), 5)], is_weighted=is_weighted).tables()
+    assert table.total[:2] == [label, "30"]
+
+
 def test_a_spoilt_paper_is_not_also_blank():
     question = Question("Who?", "plurality", ["Ada", "Bo"], 1)
     counted = report(question, [((0,), 11), ((1,), 8), ((), 2)])
