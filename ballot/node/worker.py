@@ -5,6 +5,7 @@ not read their answer.
 """
 
 import asyncio
+import gc
 import re
 import resource
 from http import HTTPStatus
@@ -164,6 +165,11 @@ class Worker(gasgi.ASGIWorker):  # type: ignore[misc]
     """When the worker is about to end, it tells the app, so that endless streams end, and closes waiting connections.
     Otherwise it would wait for both.
     """
+
+    def __init__(self, *arguments: Any) -> None:
+        """Runs in the master, just before the fork. The collector would otherwise copy the memory that both share."""
+        super().__init__(*arguments)
+        gc.freeze()
 
     def init_process(self) -> None:
         allow_open_files()
