@@ -10,6 +10,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from tests.support.api.accounts import create, organiser
 from tests.support.api.erasure import erase
 from tests.support.api.keyed_script import REUSED, Script, address, refusal_of, voters
+from tests.support.drafting import question
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -55,9 +56,10 @@ async def test_a_refused_request_binds_no_key_and_the_order_of_fields_does_not_c
 
 async def test_a_retry_may_spell_out_a_default(town):
     script = Script(town)
-    draft = await script.done("draftElection", {"title": "Lunch"})
-    assert (await script.done("draftElection", {"title": "Lunch", "description": ""}))["id"] == draft["id"]
-    assert refusal_of(await script.send("draftElection", {"title": "Lunch", "description": "Late"})) == REUSED
+    body = {"title": "Lunch", "questions": [question("Fruit?", "Apple", "Pear")]}
+    draft = await script.done("draftElection", body)
+    assert (await script.done("draftElection", body | {"description": ""}))["id"] == draft["id"]
+    assert refusal_of(await script.send("draftElection", body | {"description": "Late"})) == REUSED
 
 
 async def test_an_api_key_gets_the_same_check(town):
