@@ -8,6 +8,7 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.client.trustee import Trustee
 from tests.stories.people import confirm, press
+from tests.support.pages.chair import look
 from tests.support.pages.club import (
     club,  # noqa: F401
     hold_a_key,
@@ -69,6 +70,8 @@ async def test_a_vote_is_scheduled_again_begun_at_once_and_made_longer(club, con
         await page.click("dialog[open] button.main")
         await page.wait_for_selector("text=A notice was put on the ballot")
         assert await page.locator(".corrections li").count() == 4 and await flaws(page) == []
+        await page.wait_for_selector("text=only the latest mail of its kind", state="attached")
+        await look(page, "mail-after-a-notice")
     assert len((await club.town.ask("GET", f"/api/elections/{name}")).json["corrections"]) == 4
 
     polls = Polls(club.town, club.chromium)

@@ -139,3 +139,6 @@ async def test_an_invitation_is_sent_again_but_never_to_an_address_that_is_being
         await expect(page.get_by_role("button", name="Send the invitation")).to_have_count(0)
         await press(page, "Save and send")
         await says(page, "The invitation goes to the new address.")
+        await sue.show(f"{election}/committee")
+        await says(page, "added voters or corrected their details")
+        await look(page, "acts-after-correction")

@@ -159,15 +159,19 @@ async def test_no_name_in_a_result_is_offered_to_the_translator(town, console):
         Question("Chair?", "irv", names, 3),
         Question("Clerk?", "schulze", names, 3),
         Question("Treasurer?", "plurality", names, 1, {"needs": ">1/2"}),
+        Question("Auditor?", "plurality", names, 1, {"ties": "decide"}),
     ]
-    ballots = [[[0], [1, 2, 3], [0]], [[1, 0], [1, 2, 3], [1]], [[2, 0], [2, 1, 3], [2]]]
+    ballots = [[[0], [1, 2, 3], [0], [0]], [[1, 0], [1, 2, 3], [1], [1]], [[2, 0], [2, 1, 3], [2], [2]]]
     election, _ = await first_round(town, questions, [(1, "")] * 3, ballots)
     async with console.at(f"{b64(election)}/results") as sue:
         page = sue.page
         await page.click("#figures summary")
         await open_rulings(page)
+        await expect(page.locator("#rulings h2")).to_have_text("Record how the tie was decided")
         await page.get_by_label("Which question?").select_option(label="Clerk?")
         await page.get_by_label("What happened?").select_option("declined")
+        await expect(page.locator("#rulings h2")).to_have_text("Record who accepts or declines")
+        await look(page, "ruling-beside-a-tie")
         await page.get_by_role("button", name="Show what would change").click()
         await expect(page.locator("#rulings")).to_contain_text("Ivy is elected.")
         await expect(page.locator(".minutes")).to_contain_text("Rose is elected.")

@@ -175,4 +175,12 @@ async def test_the_unopposed_treasurer_declines_where_nothing_was_opened(town, c
         await form.get_by_role("button", name="Record the ruling").click()
         await expect(sue.page.locator("section.card", has_text="Ada Berg declined.")).to_be_visible()
         await look(sue.page, f"unopposed-{screen}")
+        if screen == "nominations":
+            await sue.show(f"{society.id}/results")
+            await expect(sue.page.locator("#next")).to_contain_text("Next: conclude the election")
+            await expect(sue.page.locator("#next")).not_to_contain_text("final")
+            await look(sue.page, "declined-result")
+            await sue.show(f"{society.id}/summary")
+            await expect(sue.page.locator("main")).to_contain_text("There is nothing to vote on.")
+            await look(sue.page, "declined-summary")
     assert "She moves abroad." in await society.minutes()

@@ -19,6 +19,8 @@ const KINDS = [
   "conclusion",
   "cancellation",
 ];
+/** The kinds that go out again with each order. */
+const REPEATED = ["reminder", "dates", "notice", "decision", "conclusion"];
 const STATES = ["sent", "queued", "sending", "deferred", "bounced", "unknown"];
 const LOST = ["bounced", "unknown"];
 const MOVING = ["queued", "sending"];
@@ -164,6 +166,7 @@ export class Report extends Component {
     ];
     const rows = kinds.map((kind) => [t(`live.mail.${kind}`), ...states.map((state) => this.count({ kind, state }))]);
     return html`${table({ caption: t("live.mail.caption"), columns, rows })}
+      ${kinds.some((kind) => REPEATED.includes(kind)) ? html`<p class="soft">${t("mail.latest_only")}</p>` : nothing}
       ${states.includes("sent") ? html`<p class="soft">${t("mail.sent.means")}</p>` : nothing}
       ${this.#isUnsettled ? this.forecast.during() : nothing} ${this.#lostView()}`;
   }

@@ -35,6 +35,13 @@ const MAX_REASON = 1000;
 const BLANK = { question: "", kind: "", who: "", chosen: /** @type {string[]} */ ([]), newVote: false, reason: "" };
 /** The field's name, where it does not ask for a person. @type {Record<string, string>} */
 const WHICH = { take_back: "which", tie: "tie.which" };
+/** The dialog's title, for the kinds that have their own. @type {Record<string, string>} */
+const TITLES = {
+  tie: "rulings.tie",
+  take_back: "rulings.take_back",
+  withdrew: "round.withdraw",
+  conceded: "round.withdraw",
+};
 
 /** Opens the page's dialog for rulings at a withdrawal from this question's next round. @param {number} question */
 export const beginWithdrawal = (question) =>
@@ -93,8 +100,7 @@ export class Rulings {
 
   /** @param {Results} results @param {{id: string}} election */
   dialogView(results, election) {
-    const item = this.menuItem(results);
-    if (!item) return nothing;
+    if (!this.menuItem(results)) return nothing;
     this.#follow(results, election);
     const withdraw = (/** @type {CustomEvent<number>} */ { detail: number }) => {
       const kinds = possibleRulings(results, number).map(({ kind }) => kind);
@@ -102,7 +108,7 @@ export class Rulings {
       this.open();
       document.getElementById("ruling-who")?.focus();
     };
-    const title = ["withdrew", "conceded"].includes(this.#entry.values.kind) ? t("round.withdraw") : item.label;
+    const title = t(TITLES[this.#selection(results).kind] ?? "rulings");
     return html`<div id="rulings-place" @withdrawal=${withdraw}>${this.dialog.view(title, () => this.#content(results))}</div>`;
   }
 
@@ -119,23 +125,29 @@ export class Rulings {
     this.#version = results.decision_version;
   }
 
-  /** @param {Results} results */
-  #content(results) {
+  /** Returns the contest and the kind of ruling that the form shows. @param {Results} results */
+  #selection(results) {
     const contests = contestsWithRulings(results);
     const contest =
       contests.find(({ id }) => id === this.#entry.values.question) ?? contests.find(isTied) ?? contests[0];
+    const { kind } = contest.rulings.find((ruling) => ruling.kind === this.#entry.values.kind) ?? contest.rulings[0];
+    return { contest, kind };
+  }
+
+  /** @param {Results} results */
+  #content(results) {
+    const { contest, kind } = this.#selection(results);
     /** @type {[string, string][]} */
-    const titles = contests.map(({ id, text }) => [id, text]);
+    const titles = contestsWithRulings(results).map(({ id, text }) => [id, text]);
     return html`${this.#isOutdated && !this.desk.problem ? notice({ kind: "warn", text: t("rulings.outdated") }) : nothing}
       ${results.decision ? nothing : html`<p class="hint">${t("cause.result_final")}</p>`}
       ${titles.length > 1 ? this.#select("question", "question", contest.id, titles) : nothing}
-      ${this.#form(results, contest.rulings)}`;
+      ${this.#form(results, contest.rulings, kind)}`;
   }
 
-  /** @param {Results} results @param {Ruling[]} rulings */
-  #form(results, rulings) {
+  /** @param {Results} results @param {Ruling[]} rulings @param {string} kind */
+  #form(results, rulings, kind) {
     const kinds = menu("rulings.kind", [...new Set(rulings.map(({ kind }) => kind))]);
-    const { kind } = rulings.find((ruling) => ruling.kind === this.#entry.values.kind) ?? rulings[0];
     const ofKind = rulings.filter((ruling) => ruling.kind === kind);
     const ruling = ofKind.find((other) => keyOf(other) === this.#entry.values.who) ?? ofKind[0];
     /** @type {[string, string][]} */
