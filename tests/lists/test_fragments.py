@@ -58,7 +58,21 @@ def test_a_tick_gives_a_vote_to_a_name_between_recipients() -> None:
 @pytest.mark.parametrize("name", ["Petra Novak", "Novak, Petra", "van Dam, Els", "李伟"])
 def test_a_member_on_a_line_of_her_own_gets_a_code(name: str, choices: dict[str, Any]) -> None:
     result = check(f"{TWO_RECIPIENTS}\n{name}", choices)
-    assert (without_address(result), result["isClean"]) == ([name], True)
+    assert (without_address(result), result["isSettled"]) == ([name], True)
+
+
+@pytest.mark.parametrize(
+    ("text", "is_clean"),
+    [
+        (f"Max Moor\n{A}\nOli Oak\n{B}", False),
+        (f"Hi Sue\n{TWO_RECIPIENTS}\nBob", False),
+        (f"1. Max Moor <{A}>\n2. Petra Novak\n3.", False),
+        (f"Name,Email\nMax Moor,{A}\nPetra Novak,", True),
+        ("Max Moor\nPetra Novak", True),
+    ],
+)
+def test_the_table_opens_if_only_some_lines_without_headings_have_an_address(text: str, is_clean: bool) -> None:
+    assert check(text, {})["isClean"] == is_clean
 
 
 @pytest.mark.parametrize("text", ["Ada Berg\n.\nBo Lind", "Name\nAda Berg\n…\nBo Lind"])

@@ -67,6 +67,7 @@ export function* checkInSteps(source, choices, setting, earlier) {
     isSettled &&
     !proposal.isGuessed &&
     !mayHideVoters(grid, places.email) &&
+    (hasHeadings || !hasSomeAddresses(voters)) &&
     !["weight", "group", "eligible"].some((use) => use in places) &&
     problems.every(({ cause }) => HARMLESS.includes(cause));
   return {
@@ -91,6 +92,12 @@ export function* checkInSteps(source, choices, setting, earlier) {
     faultyTexts: outcomes.filter(({ kind, cause }) => kind === "out" && UNREAD.includes(cause)).map(textOf),
   };
 }
+
+/**
+ * Tells whether only some voters have an address. In typed text, the others may be greetings, or names that belong to the next line.
+ * @param {{email?: string | null}[]} voters
+ */
+const hasSomeAddresses = (voters) => voters.some(({ email }) => email) && !voters.every(({ email }) => email);
 
 /**
  * Tells whether the headings, or a row above them, could be members whose addresses are missing or mistyped.
