@@ -78,9 +78,9 @@ export class Rulings {
   /** Offers the dialog, if a ruling can be recorded. @param {Results} results */
   menuItem(results) {
     const kinds = contestsWithRulings(results).flatMap(({ rulings }) => rulings.map(({ kind }) => kind));
-    if (this.desk.isObserver || !kinds.length) return false;
+    const isPossible = !this.desk.isObserver && kinds.length > 0;
     const usualLabel = kinds.every((kind) => kind === "take_back") ? "rulings.take_back" : "rulings";
-    return { label: t(awaitsRuling(results) ? "rulings.tie" : usualLabel), onClick: this.open };
+    return isPossible && { label: t(awaitsRuling(results) ? "rulings.tie" : usualLabel), onClick: this.open };
   }
 
   /** Draws the dialog with a link that opens it. @param {Results} results @param {{id: string}} vote A meeting's. */
