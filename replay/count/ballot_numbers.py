@@ -22,13 +22,15 @@ def numbers_ballots(heading: str, cells: Sequence[str]) -> bool:
     numbers = list(map(int, digits))
     steps = [later - earlier for earlier, later in pairwise(numbers)]
     are_many = len(numbers) > _LONGEST_RUN_BY_CHANCE
-    mostly_differ = _is_most(len(set(numbers)), len(numbers))
     words = re.sub(r"[^\w#]|_", "", heading.casefold())
     if _CLEAR_HEADING.fullmatch(words):
-        return mostly_differ
-    if _DOUBTFUL_HEADING.fullmatch(words):
-        return mostly_differ if are_many else _is_most(steps.count(1), len(steps))
-    return are_many and set(steps) == {1}
+        return _is_most(len(set(numbers)), len(numbers))
+    if not _DOUBTFUL_HEADING.fullmatch(words):
+        return are_many and set(steps) == {1}
+    fill_their_range = _is_most(len(set(numbers)), max(len(numbers), *numbers))
+    if are_many:
+        return fill_their_range or _is_most(steps.count(1), len(steps))
+    return fill_their_range and numbers[0] == 1 and min(steps) > 0
 
 
 def _is_most(part: int, whole: int) -> bool:

@@ -17,7 +17,7 @@ CROSSES = frozenset(sign + style for sign in "✗✘✖❌" for style in ("", _A
 MARKS = TICKS | {"x", "1", "yes", "y", "true", "ja"}
 NO_MARKS = CROSSES | {"", "0", "no", "n", "false", "nein", "☐"}
 _SPOILT = re.compile(
-    r"(spoil(t|ed)?|spolit|spiolt|sopilt|spoitl|invalid|void|informal|rejected|ungültig|nul)\b"
+    r"(?<!not )\b(spoil(t|ed)?|spolit|spiolt|sopilt|spoitl|invalid|void|informal|rejected|ungültig|nul)\b"
     r"( (paper|ballot|vote)\b)?\W*"
 )
 _UNCLEAR = re.compile(
@@ -50,16 +50,16 @@ def is_unclear(cell: str) -> bool:
 
 
 def says_spoilt(text: str) -> bool:
-    """Tells whether a heading or a remark begins with a word for a spoilt ballot, even with a slip of the pen.
+    """Tells whether a heading or a remark has a word for a spoilt ballot, even with a slip of the pen.
 
     >>> [says_spoilt(text) for text in ("Spoiled?", "Spolit", "Invalid paper", "Valid", "not spoilt", "Split")]
     [True, True, True, False, False, False]
     """
-    return bool(_SPOILT.match(text.casefold()))
+    return bool(_SPOILT.search(text.casefold()))
 
 
 def is_spoilt(text: str) -> bool:
-    """Tells whether a remark says that and nothing else.
+    """Tells whether a heading or a remark says that and nothing else.
 
     >>> [is_spoilt(text) for text in ("Spoilt!", "Invalid paper", "Informal meeting")]
     [True, True, False]

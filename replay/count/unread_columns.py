@@ -9,7 +9,6 @@ from .contest import BallotFileError
 
 KEEP_BALLOT = "keep only count and the ballot's columns, headed by the candidates, by answer, or by 1st, 2nd and so on"
 _EMPTY = labels.NO_MARKS - labels.CROSSES | {"-"}
-_YES = labels.MARKS | labels.CROSSES
 
 
 def check_unread(headings: Sequence[str], ballot: Sequence[str], rows: Sequence[Row], names: Set[str]) -> list[str]:
@@ -32,7 +31,8 @@ def check_unread(headings: Sequence[str], ballot: Sequence[str], rows: Sequence[
         marked = [row for row in filled if any(row.cell(at).casefold() not in _EMPTY for at in read)]
         doubtful = [row for row in marked if labels.says_spoilt(heading) or labels.says_spoilt(row.cell(place))]
         for row in doubtful:
-            if labels.is_spoilt(row.cell(place)) or row.cell(place).casefold() in _YES:
+            cell = row.cell(place)
+            if labels.is_spoilt(cell) or (labels.is_spoilt(heading) and cell.casefold() in labels.MARKS):
                 reason = "marks this paper as spoilt, but is not read: write spoilt in place of the paper's marks"
                 raise BallotFileError(row.line, f"the column {heading!r} {reason}")
         if first := next(iter(doubtful or votes), None):

@@ -58,6 +58,10 @@ def test_other_unread_columns_of_a_paper_file_are_named(save, text, columns):
         ("Branch", "Pilots", False),
         ("Spoilt?", "N/A", True),
         ("Spoilt?", "non", True),
+        ("Spoilt?", "✗", True),
+        ("Is it spoilt?", "yes", True),
+        ("Remark", "This paper is spoilt", True),
+        ("Remark", "not spoilt", False),
         ("Remark", "Rejected objection: the mark is clear", True),
         ("Box", "Informal meeting", True),
         ("Counted by", "Mira", True),
@@ -82,8 +86,11 @@ def test_a_spoilt_paper_without_marks_counts_as_blank(save):
         ("Lappu", range(1, 13), False),
         ("Petra", [1, 2, 3], True),
         ("Paper", [1, 2, 1], True),
-        ("Paper", [4, 5, 6], False),
-        ("Paper", [31, 7, 12, 40, 2, 19, 25, 3, 38, 11, 21], False),
+        ("No.", [1, 2, 4, 5], False),
+        ("Paper", [3, 7, 12, 4, 2, 9, 5, 1, 8, 11, 6], False),
+        ("Paper", [*range(101, 112), 113], False),
+        ("Paper", [8, 9, 10], True),
+        ("Paper", [90, 85, 70, 95, 60, 75, 80, 100, 65, 90, 88, 80], True),
         ("Paper", [9, 10, 8, 7, 9], True),
         ("No", [3, 7, 10], True),
         ("Linen", [1, 1, 2, 3], True),
@@ -91,7 +98,7 @@ def test_a_spoilt_paper_without_marks_counts_as_blank(save):
 )
 def test_the_numbers_of_ballots_are_no_candidate(save, heading, numbers, is_candidate):
     file = save(f"{heading},Mira,Joon\n" + "".join(f"{number},2,1\n" for number in numbers))
-    count = json.loads(run("count", file, "--method=score", "--json").stdout)
+    count = json.loads(run("count", file, "--method=score", "--rule=max_score=100", "--json").stdout)
     assert (heading in count["question"]["options"]) == is_candidate
     assert (f"Columns that were not read: {heading}." in count["notes"]) != is_candidate
 
