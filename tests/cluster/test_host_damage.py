@@ -7,7 +7,7 @@ import psycopg
 import pytest
 
 from ballot.host.retention import records_in
-from ballot.host.servers import node_settings
+from ballot.host.servers import database, node_settings
 from tests.support.club import VOTERS, sitting
 from tests.support.hosting import backup_key, needs_partners, outside_world, wait_until
 
@@ -65,6 +65,16 @@ async def test_a_backup_of_a_damaged_log_says_so_and_replaces_no_sound_one(outsi
     damaged = backups / records_in(backups)[-1].name
     assert "earlier backup" in new.ballot_host("backup", "--check", str(damaged), typed=key, status=1)
     assert '"Board" goes on' in new.ballot_host("restore", str(sound), "--yes", typed=key)
+
+
+@pytest.mark.parametrize(
+    "statement", ["update ledger_signed set root = sha256(root)", "update ledger_state set commit = commit + 1000"]
+)
+def test_a_backup_is_damaged_if_its_log_contradicts_the_nodes_own_position(server, statement):
+    server.stop()
+    with database(server.folder, server.folder.config()) as (dsn, _), psycopg.connect(dsn) as connection:
+        connection.execute(statement)
+    assert "has a damaged log" in server.ballot_host("backup", status=1)
 
 
 async def test_a_restore_decides_by_the_log_and_not_by_a_damaged_table(outside, server):
