@@ -35,6 +35,7 @@ export class Batch {
   async cast(marksFor, noticeSeen) {
     const { round, slips } = this;
     const { seat } = round;
+    const withdrawnSeen = round.holder?.withdrawn ?? round.slip?.corrected?.withdrawn;
     for (const [place, slip] of slips.entries()) {
       // The stream may be lost without the page knowing, and a member may just have changed her answer.
       if (place === 0 || seat.isStale || !seat.isLive) await seat.catchUp();
@@ -42,7 +43,7 @@ export class Batch {
       const marks = slip.isBlank && marksFor(slip);
       if (!marks) continue;
       slips[place + 1]?.prepare();
-      await slip.castWith(marks, noticeSeen);
+      await slip.castWith(marks, noticeSeen, withdrawnSeen);
       const isStuck = slip.isBlank || ["sending", "stopped"].includes(slip.screen);
       if (isStuck && round.slips.includes(slip)) return;
     }

@@ -24,6 +24,8 @@ export class Slip extends Paper {
   /** The newest correction that was read. */
   #correctedAt = 0;
   #noticeSeen = "";
+  /** @type {Record<number, string[]>} */
+  #withdrawnSeen = {};
   /** Whether a cast has begun, but can still be stopped by a correction. */
   #isUnsealed = false;
   /** Whether it has unsealed marks. A ballot that is sealed already is then another tab's. */
@@ -117,15 +119,22 @@ export class Slip extends Paper {
     return this.#believed;
   }
 
-  /** The election with every correction that the stream has told of; null if the member has no ballot in it. */
-  async #readCorrections() {
+  /**
+   * Returns the election with every correction that the stream has told of, or null if the member has no ballot in it.
+   * A stream can stall unnoticed, so a cast also `asksServer`.
+   */
+  async #readCorrections({ asksServer = false } = {}) {
     if (!(await this.#believe())) return null;
-    while (this.#correctedAt < this.round.vote.corrected_at) {
-      const status = await api.get(`/api/elections/${this.id}/status`);
-      if (newestCorrection(status) < this.round.vote.corrected_at) throw new NoAnswer("the node is behind the stream");
-      this.#take(await this.#voter.withCorrections(this.election, status), status);
-    }
+    if (asksServer) await this.#askForCorrections();
+    while (this.#correctedAt < this.round.vote.corrected_at) await this.#askForCorrections();
     return this.election;
+  }
+
+  async #askForCorrections() {
+    const status = await api.get(`/api/elections/${this.id}/status`);
+    if (newestCorrection(status) < this.round.vote.corrected_at) throw new NoAnswer("the node is behind the stream");
+    if (newestCorrection(status) <= this.#correctedAt) return;
+    this.#take(await this.#voter.withCorrections(this.election, status), status);
   }
 
   #take(election, shown) {
@@ -148,15 +157,16 @@ export class Slip extends Paper {
   }
 
   /** Casts marks that were made on another screen, unless they are for a candidate who has withdrawn since. */
-  async castWith(marks, noticeSeen) {
+  async castWith(marks, noticeSeen, withdrawnSeen) {
     this.marks = [...marks];
     if (this.unmarkWithdrawn()) this.show("choose");
-    else await this.send(noticeSeen);
+    else await this.send(noticeSeen, withdrawnSeen);
   }
 
-  send(noticeSeen = this.notice) {
+  send(noticeSeen = this.notice, withdrawnSeen = this.corrected?.withdrawn ?? {}) {
     this.#hasNewMarks ||= this.isMarking;
     this.#noticeSeen = noticeSeen;
+    this.#withdrawnSeen = withdrawnSeen;
     return super.send();
   }
 
@@ -166,11 +176,12 @@ export class Slip extends Paper {
     if (kept?.body || kept?.isCast) this.wasSealed ||= this.#hasNewMarks;
     else {
       this.#isUnsealed = true;
-      const election = await this.#readCorrections();
+      const election = await this.#readCorrections({ asksServer: true });
       this.#isUnsealed = false;
       if (!election) return this.show("stopped");
       // If a marked candidate has withdrawn, or one stands again, the voter is back at the ballot.
       if (this.screen !== "sending" || this.stopsForNotice(this.#noticeSeen)) return;
+      if (this.stopsForReinstated(this.#withdrawnSeen)) return;
       if (this.canHandOver) await this.#voter.keep(this.id, { wasRequested: true });
       if (!(await this.seal(this.#voter, election))) return this.show("elsewhere");
       this.#hasNewMarks = false;

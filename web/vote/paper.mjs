@@ -168,6 +168,16 @@ export class Paper {
     return true;
   }
 
+  /**
+   * Leads back to the ballot if a candidate stands again whom the voter saw as withdrawn, and tells whether it did.
+   * @param {Record<number, string[]>} withdrawnSeen
+   */
+  stopsForReinstated(withdrawnSeen) {
+    if (!this.#pointOutReinstated(withdrawnSeen)) return false;
+    this.change(Number(Object.keys(this.errors)[0]));
+    return true;
+  }
+
   /** Takes the marks off candidates who have withdrawn, and says so at their questions. Returns whether there were any. */
   unmarkWithdrawn() {
     const changed = this.asked.filter((number) => {
