@@ -58,6 +58,16 @@ def test_the_map_has_every_folder_above_those_that_it_imports() -> None:
     assert in_the_map == sorted(in_the_map)
 
 
+def test_the_readme_has_the_figures_of_the_performance_page():
+    readme = " ".join((ROOT / "README.md").read_text().split())
+    table = (ROOT / "docs/reference/performance.md").read_text()
+    [rate] = re.findall(r"Ballots recorded a second.*?\| ([\d,]+) \|", table)
+    [people] = re.findall(r"Opening a vote for ([\d,]+) people", table)
+    [seconds] = re.findall(r"Taking their votes \| ([\d.]+) s \|", table)
+    assert re.findall(r"([\d,]+) ballots a second", readme) == [rate]
+    assert re.findall(r"([\d,]+) people in a meeting in ([\d.]+) seconds", readme) == [(people, seconds)]
+
+
 def test_the_index_of_commands_is_up_to_date():
     assert command_index.PAGE.read_text("utf-8") == command_index.generated(), "run make generate"
 
