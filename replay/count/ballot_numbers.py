@@ -6,6 +6,7 @@ from itertools import pairwise
 
 SAMPLE_ROWS = 50
 _FEWEST_ROWS = 3
+_FEWEST_DOUBTFUL_ROWS = 5
 _LONGEST_RUN_BY_CHANCE = 10
 _NOUN = "ballot|paper|ballotpaper|slip|form|row|line|serial|voter|response|(stimm)?zettel|lfd|bulletin"
 _NUMBER = "nr|num|number|nummer|numéro|id|#"
@@ -23,14 +24,14 @@ def numbers_ballots(heading: str, cells: Sequence[str]) -> bool:
     steps = [later - earlier for earlier, later in pairwise(numbers)]
     are_many = len(numbers) > _LONGEST_RUN_BY_CHANCE
     words = re.sub(r"[^\w#]|_", "", heading.casefold())
-    if _CLEAR_HEADING.fullmatch(words):
+    if _CLEAR_HEADING.fullmatch(words) or heading.casefold() == "no.":
         return _is_most(len(set(numbers)), len(numbers))
     if not _DOUBTFUL_HEADING.fullmatch(words):
         return are_many and set(steps) == {1}
-    fill_their_range = _is_most(len(set(numbers)), max(len(numbers), *numbers))
+    fill_their_range = len(set(numbers)) == len(numbers) and _is_most(len(numbers), max(numbers))
     if are_many:
         return fill_their_range or _is_most(steps.count(1), len(steps))
-    return fill_their_range and numbers[0] == 1 and min(steps) > 0
+    return fill_their_range and len(numbers) >= _FEWEST_DOUBTFUL_ROWS and numbers[0] == 1 and min(steps) > 0
 
 
 def _is_most(part: int, whole: int) -> bool:

@@ -32,6 +32,7 @@ DECLARE = "name every candidate with --option"
 LOWEST_IS_BEST = "The numbers were read as ranks: 1 is the best. If the highest is the best, add --highest-is-best."
 HIGHEST_IS_BEST = "The highest number was read as the best."
 NUMBERS_ARE_VOTES = "Each number was read as so many votes for that candidate."
+MAY_MARK_SPOILT = "Warning: {!r} was counted as a candidate. If it marks spoilt ballots, remove them from the file."
 _PERHAPS_BETWEEN_NAMES = re.compile("[,;>=|/]")
 
 
@@ -89,6 +90,8 @@ def read_table(table: Sheet, form: Form, grades: Sequence[str], hints: Hints) ->
     contest.unread = [name for at, name in enumerate(table.headings) if name and at not in (counts, *columns)]
     if contest.unread:
         contest.notes.append(unread_note(contest.unread))
+    if not hints.options:
+        contest.notes.extend(MAY_MARK_SPOILT.format(name) for name in contest.options if labels.is_spoilt(name))
     return contest
 
 

@@ -93,6 +93,10 @@ def test_a_spoilt_paper_without_marks_counts_as_blank(save):
         ("Paper", [90, 85, 70, 95, 60, 75, 80, 100, 65, 90, 88, 80], True),
         ("Paper", [9, 10, 8, 7, 9], True),
         ("No", [3, 7, 10], True),
+        ("Paper", [7, 3, 9, 10, 5, 8, 6, 2, 7, 4, 9], True),
+        ("Paper", [1, 2, 3], True),
+        ("Paper", [1, 2, 3, 4, 6], False),
+        ("No.", [1, 2, 4, 3, 5, 6, 7, 7], False),
         ("Linen", [1, 1, 2, 3], True),
     ],
 )
@@ -101,6 +105,13 @@ def test_the_numbers_of_ballots_are_no_candidate(save, heading, numbers, is_cand
     count = json.loads(run("count", file, "--method=score", "--rule=max_score=100", "--json").stdout)
     assert (heading in count["question"]["options"]) == is_candidate
     assert (f"Columns that were not read: {heading}." in count["notes"]) != is_candidate
+
+
+def test_a_candidate_whose_column_may_mark_spoilt_ballots_gets_a_warning(save):
+    file = save("Ballot,Mira,Joon,Spoilt\n1,x,,\n2,x,x,\n3,,x,x\n")
+    assert "Warning: 'Spoilt' was counted as a candidate" in run("count", file, "--method=approval").output
+    declared = ["--option=Mira", "--option=Joon", "--option=Spoilt"]
+    assert "Warning" not in run("count", file, "--method=approval", *declared).output
 
 
 def test_an_assumed_allowance_is_stated_and_an_odd_ballot_named(save):
