@@ -69,9 +69,10 @@ def test_a_member_on_a_line_of_her_own_gets_a_code(name: str, choices: dict[str,
         (f"1. Max Moor <{A}>\n2. Petra Novak\n3.", False),
         (f"Name,Email\nMax Moor,{A}\nPetra Novak,", True),
         ("Max Moor\nPetra Novak", True),
+        ("1. Max Moor\n2. Petra Novak\n3.\n4.", False),
     ],
 )
-def test_the_table_opens_if_only_some_lines_without_headings_have_an_address(text: str, is_clean: bool) -> None:
+def test_the_table_opens_if_lines_without_headings_may_be_no_members(text: str, is_clean: bool) -> None:
     assert check(text, {})["isClean"] == is_clean
 
 

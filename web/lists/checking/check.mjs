@@ -67,7 +67,7 @@ export function* checkInSteps(source, choices, setting, earlier) {
     isSettled &&
     !proposal.isGuessed &&
     !mayHideVoters(grid, places.email) &&
-    (hasHeadings || !hasSomeAddresses(voters)) &&
+    (hasHeadings || !mayHaveFragments(voters)) &&
     !["weight", "group", "eligible"].some((use) => use in places) &&
     problems.every(({ cause }) => HARMLESS.includes(cause));
   return {
@@ -94,10 +94,14 @@ export function* checkInSteps(source, choices, setting, earlier) {
 }
 
 /**
- * Tells whether only some voters have an address. In typed text, the others may be greetings, or names that belong to the next line.
- * @param {{email?: string | null}[]} voters
+ * Tells whether only some voters have an address, or only some names a letter. In typed text, the others may be greetings,
+ * names that belong to the next line, or the numbers of empty lines.
+ * @param {{email?: string | null, name?: string | null}[]} voters
  */
-const hasSomeAddresses = (voters) => voters.some(({ email }) => email) && !voters.every(({ email }) => email);
+function mayHaveFragments(voters) {
+  const kinds = voters.map(({ email, name }) => (email ? "address" : /\p{L}/u.test(name ?? "") ? "name" : "number"));
+  return new Set(kinds).size > 1;
+}
 
 /**
  * Tells whether the headings, or a row above them, could be members whose addresses are missing or mistyped.
