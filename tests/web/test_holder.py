@@ -1,23 +1,20 @@
 """The phone of a holder whose members have told her how to vote. `test_directed_counts.py` checks the counts."""
 
 import asyncio
-import os
 import re
-from contextlib import asynccontextmanager
 from itertools import permutations
 
 import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.voting import codes
 from tests.stories.people import press, says
 from tests.support.contest_ballots import ballot
-from tests.support.directions import contests, direct, marking
 from tests.support.drafting import contest
 from tests.support.holders import Assembly, Owner
+from tests.support.pages.holder import direct_contest, directed_board, look, phone_of, review
 from tests.web.polls import fail_once, only_posts
-from tests.web.shots import SIZES, SMALL, flaws
+from tests.web.shots import SMALL
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -45,41 +42,6 @@ async def directed(town, answers, scheme="open", *, questions=(ROOF,), weights=(
         if answer:
             await assembly.direct(member, [(motion, answer)])
     return assembly, vote, members
-
-
-@asynccontextmanager
-async def phone_of(pages, assembly, **more):
-    holder = assembly.holder
-    path = f"/meeting/#{assembly.id}"
-    if holder.code:
-        fingerprint = codes.fingerprint(assembly.organiser.key.public, "code")
-        path = codes.write_link("", codes.Link(assembly.chair.meeting, holder.code, fingerprint))
-    await pages.town.caught_up()
-    async with pages.at(path, "phone", **more) as phone:
-        if not holder.code:
-            await phone.fill("#email", holder.email)
-            await phone.click("button.main")
-            await phone.fill("#code", await pages.town.postbox.code(holder.email))
-            await phone.click("button.main")
-        await says(phone, "The next vote appears here")
-        yield phone
-
-
-async def look(phone, name):
-    """Checks a screen. With SHOTS, saves what is in sight, all of it, and how a desktop shows it."""
-    if folder := os.environ.get("SHOTS"):
-        size = phone.viewport_size
-        await phone.screenshot(path=f"{folder}/{name}.png", scale="css")
-        await phone.screenshot(path=f"{folder}/{name}-whole.png", scale="css", full_page=True)
-        await phone.set_viewport_size(SIZES["desktop"]["viewport"])
-        await phone.screenshot(path=f"{folder}/{name}-desktop.png", scale="css")
-        await phone.set_viewport_size(size)
-    assert await flaws(phone) == []
-
-
-async def review(phone, answer):
-    await phone.tap(f"#question-0 label:has-text('{answer}')")
-    await phone.tap("button:text-is('Review')")
 
 
 async def totals(assembly, vote):
@@ -241,22 +203,6 @@ async def test_a_holder_gives_several_votes_to_one_person_on_her_directed_ballot
         await press(phone, "Cast these ballots (2)")
         await expect(phone.locator(".whose")).to_contain_text("Your own vote")
     assert await totals(assembly, vote) == [[1, 1], [2, 4]]
-
-
-async def direct_contest(assembly, member, options):
-    """Enters a form that marks these options in the meeting's only contest."""
-    [board] = await contests(assembly.ask, assembly.id)
-    answer = marking(board, *(board["ballot"]["options"][option] for option in options))
-    await direct(assembly.ask, assembly.id, member.id, [], on_paper=True, contest_answers=[answer])
-
-
-async def directed_board(town, method, answers, scheme="open"):
-    members = [Owner(f"Owner {number}", 1 + number % 2) for number in range(len(answers))]
-    assembly = await Assembly.begun(town, Owner("Ada"), members, scheme)
-    vote = await assembly.chair.add_vote({"questions": [ballot(method)]})
-    for member, answer in zip(members, answers, strict=True):
-        await direct_contest(assembly, member, answer)
-    return assembly, vote, members
 
 
 async def test_answers_on_a_lone_candidate_stay_in_sight_when_she_gains_a_rival(pages):

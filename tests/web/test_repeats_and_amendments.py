@@ -68,39 +68,6 @@ async def test_a_volunteers_first_vote_is_no_repeat(pages):
         await expect(phone.locator(".items li")).to_have_text(["1. Auditor"])
 
 
-DEAF = """
-const decode = TextDecoder.prototype.decode;
-TextDecoder.prototype.decode = function (...given) {
-  const text = decode.apply(this, given);
-  return globalThis.isDeaf && /^event:/m.test(text) ? "" : text;
-};
-"""
-"""Drops the stream's events once `isDeaf` is set."""
-
-
-async def test_a_phone_whose_stream_has_stalled_still_hears_that_a_candidate_stands_again(pages):
-    committee = await Committee.of(pages.town)
-    meeting = (await committee.ask("POST", "/meetings", {"title": "Meeting", "scheme": "open"}))["id"]
-    member = committee.voters[0]
-    await committee.ask("POST", f"/elections/{meeting}/roll", {"voters": [{"email": member.email}]})
-    vote = await committee.add_vote(meeting, questions=[question("Chair?", "Pia", "Quin", "Rex")])
-    await committee.ask("POST", f"/meetings/{meeting}/begin", {})
-    async with pages.at(f"/meeting/#{meeting}", script=signed_in(member) + DEAF) as phone:
-        await phone.click("button:has-text('I am here')")
-        await phone.wait_for_selector(".tag.good")
-        await vote.open()
-        await pages.town.organiser.withdraw_candidate(unb64(vote.id), 0, "Quin")
-        await expect(phone.locator("main")).to_contain_text("cannot be elected: Quin")
-        await phone.click("#question-0 >> text=Pia")
-        await phone.click("button:has-text('Review')")
-        await phone.evaluate("globalThis.isDeaf = true")
-        await pages.town.organiser.withdraw_candidate(unb64(vote.id), 0, "Quin", undo=True)
-        await phone.click("button:has-text('Cast my vote')")
-        await expect(phone.locator("main")).to_contain_text("Standing again: Quin")
-        await look(phone, "standing-again-in-a-meeting")
-        assert (await vote.get(""))["cast"] == 0
-
-
 async def test_the_desk_names_who_declined_and_the_count_that_a_result_waits_for(town, console):
     committee = await Committee.of(town)
     meeting = await committee.meeting(one_office=True)

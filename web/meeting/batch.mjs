@@ -35,7 +35,7 @@ export class Batch {
   async cast(marksFor, noticeSeen) {
     const { round, slips } = this;
     const { seat } = round;
-    const withdrawnSeen = round.holder?.withdrawn ?? round.slip?.corrected?.withdrawn;
+    const withdrawnSeen = (round.showsDirected ? round.holder : round.slip?.corrected)?.withdrawn ?? {};
     for (const [place, slip] of slips.entries()) {
       // The stream may be lost without the page knowing, and a member may just have changed her answer.
       if (place === 0 || seat.isStale || !seat.isLive) await seat.catchUp();

@@ -86,11 +86,13 @@ function questionCard(holder, number, allGroups) {
   const question = holder.round.definition.questions[number];
   const groups = allGroups.filter((group) => group.question === number);
   const withdrawn = holder.withdrawn[number]?.join(", ");
+  const reinstated = holder.reinstated[number]?.join(", ");
   const filled = groups.filter(isFilledIn);
   return html`<section class="question card">
     <h2><bdi>${question.text}</bdi></h2>
     ${fullText(question.fullText)}
     ${withdrawn ? html`<p>${parts("vote.withdrawn", { names: asWritten(withdrawn) })}</p>` : nothing}
+    ${reinstated ? notice({ kind: "warn", text: t("vote.reinstated", { names: reinstated }) }) : nothing}
     ${filled.length ? html`<p class="hint">${t("holder.filled")}</p>${answerTotals(question, filled)}` : nothing}
     ${decisionsView(holder, number, groups)}
   </section>`;

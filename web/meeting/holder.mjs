@@ -35,6 +35,8 @@ export class Holder {
   #agenda = null;
   /** The names of those who have withdrawn, by question. @type {Record<number, string[]>} */
   withdrawn = {};
+  /** Those who were shown as withdrawn and stand again, by question. @type {Record<number, string[]>} */
+  reinstated = {};
   /** The correction that `withdrawn` is from. */
   #correctedAt = 0;
   /** By question. @type {Map<number, Handling>} */
@@ -77,6 +79,10 @@ export class Holder {
   /** Takes the withdrawals up to a correction, unless it knows a later one. @param {Holder["withdrawn"]} withdrawn @param {number} correctedAt */
   takeWithdrawals(withdrawn, correctedAt) {
     if (correctedAt <= this.#correctedAt) return;
+    for (const number of this.round.definition.questions.keys()) {
+      const everWithdrawn = [...(this.reinstated[number] ?? []), ...(this.withdrawn[number] ?? [])];
+      this.reinstated[number] = everWithdrawn.filter((name) => !withdrawn[number]?.includes(name));
+    }
     this.withdrawn = withdrawn;
     this.#correctedAt = correctedAt;
     this.#derive();

@@ -42,6 +42,8 @@ export class Round {
   exclusions = [];
   /** The members whose ballots this page had by proxy, and who now have them again. */
   lostProxies = [];
+  /** The newest correction that the stream or a node has told of. */
+  correctedAt = 0;
   /** Who had voted when `shown` was asked for. */
   #voted = [];
   /** How many were ticked off in `shown`. */
@@ -56,6 +58,7 @@ export class Round {
     this.seat = seat;
     this.id = vote.id;
     this.vote = vote;
+    this.hearOfCorrection(vote.corrected_at);
     try {
       this.definition = readDefinition(unbase64url(opening.definition));
       /** Settled once the slips are those that a node knows of. */
@@ -144,10 +147,16 @@ export class Round {
 
   hear(vote) {
     const wasOpen = this.isOpen;
-    const isCorrected = vote.corrected_at !== this.vote.corrected_at;
     this.vote = vote;
-    if (isCorrected) for (const slip of this.slips) slip.prepare();
+    this.hearOfCorrection(vote.corrected_at);
     if (wasOpen && !this.isOpen) this.seat.page.turn();
+  }
+
+  /** Lets every waiting ballot read a new correction. @param {number} index Its entry in the log. */
+  hearOfCorrection(index = 0) {
+    if (index <= this.correctedAt) return;
+    this.correctedAt = index;
+    for (const slip of this.slips) slip.prepare();
   }
 
   /** Shows an ordinary ballot as soon as most nodes have signed for it. All else is asked for while the member reads. */

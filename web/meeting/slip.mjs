@@ -120,19 +120,19 @@ export class Slip extends Paper {
   }
 
   /**
-   * Returns the election with every correction that the stream has told of, or null if the member has no ballot in it.
+   * Returns the election with every correction that the page has heard of, or null if the member has no ballot in it.
    * A stream can stall unnoticed, so a cast also `asksServer`.
    */
   async #readCorrections({ asksServer = false } = {}) {
     if (!(await this.#believe())) return null;
     if (asksServer) await this.#askForCorrections();
-    while (this.#correctedAt < this.round.vote.corrected_at) await this.#askForCorrections();
+    while (this.#correctedAt < this.round.correctedAt) await this.#askForCorrections();
     return this.election;
   }
 
   async #askForCorrections() {
     const status = await api.get(`/api/elections/${this.id}/status`);
-    if (newestCorrection(status) < this.round.vote.corrected_at) throw new NoAnswer("the node is behind the stream");
+    if (newestCorrection(status) < this.round.correctedAt) throw new NoAnswer("the node lacks the newest correction");
     if (newestCorrection(status) <= this.#correctedAt) return;
     this.#take(await this.#voter.withCorrections(this.election, status), status);
   }
@@ -142,6 +142,7 @@ export class Slip extends Paper {
     [this.election, this.#correctedAt] = [election, newestCorrection(shown)];
     this.round.holder?.takeWithdrawals(election.corrected?.withdrawn ?? {}, this.#correctedAt);
     if (election.corrected && (this.isBlank || this.#isUnsealed)) this.correct(election.corrected);
+    this.round.hearOfCorrection(this.#correctedAt);
   }
 
   /** A ballot that is being marked stays on the screen, whatever answers arrive from members. */

@@ -1,0 +1,92 @@
+"""A phone in a meeting hears of corrections before it casts, even if its stream has stalled."""
+
+import pytest
+from playwright.async_api import expect
+
+from tests.stories.people import press, says
+from tests.support.holders import Assembly, Owner
+from tests.support.pages.holder import directed_board, look, phone_of, review
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+DEAF = """
+const decode = TextDecoder.prototype.decode;
+TextDecoder.prototype.decode = function (...given) {
+  const text = decode.apply(this, given);
+  return globalThis.isDeaf && /^event:/m.test(text) ? "" : text;
+};
+"""
+"""Drops the stream's events once `isDeaf` is set."""
+CHAIR = {"text": "Chair?", "method": "plurality", "options": ["Pia", "Quin", "Rex"], "max_choices": 1}
+
+
+async def assembly_with_a_proxy_first(town):
+    """Returns a meeting in which the holder's own ballot is not the first of a batch, which goes by random ids."""
+    for _ in range(20):
+        members = [Owner(name) for name in ("Abel", "Berg", "Cruz")]
+        assembly = await Assembly.begun(town, Owner("Ada"), members, "open")
+        if any(member.id < assembly.holder.id for member in members):
+            return assembly
+    raise AssertionError("the holder's id always came first")
+
+
+async def test_a_member_hears_that_a_candidate_stands_again(pages):
+    assembly = await Assembly.begun(pages.town, Owner("Ada"), [], "open")
+    vote = await assembly.chair.add_vote({"questions": [CHAIR]})
+    async with phone_of(pages, assembly, script=DEAF) as phone:
+        await assembly.open(vote)
+        await assembly.organiser.withdraw_candidate(vote, 0, "Quin")
+        await says(phone, "cannot be elected: Quin")
+        await review(phone, "Pia")
+        await phone.evaluate("globalThis.isDeaf = true")
+        await assembly.organiser.withdraw_candidate(vote, 0, "Quin", undo=True)
+        await press(phone, "Cast my vote")
+        await says(phone, "Standing again: Quin")
+        assert (await assembly.organiser.election(vote))["cast"] == 0
+
+
+@pytest.mark.parametrize("correction", ["notice", "withdrawal", "reinstatement"])
+async def test_a_holder_sees_the_correction_that_stopped_another_of_her_ballots(pages, correction):
+    assembly = await assembly_with_a_proxy_first(pages.town)
+    organiser = assembly.organiser
+    vote = await assembly.chair.add_vote({"questions": [CHAIR]})
+    async with phone_of(pages, assembly, script=DEAF) as phone:
+        await assembly.open(vote)
+        await organiser.withdraw_candidate(vote, 0, "Quin")
+        await says(phone, "cannot be elected: Quin")
+        await review(phone, "Pia")
+        await phone.evaluate("globalThis.isDeaf = true")
+        if correction == "notice":
+            await organiser.show_notice(vote, "The term is two years.")
+            message = "The term is two years."
+        elif correction == "withdrawal":
+            await organiser.withdraw_candidate(vote, 0, "Pia")
+            message = "You had marked a candidate who has withdrawn"
+        else:
+            await organiser.withdraw_candidate(vote, 0, "Quin", undo=True)
+            message = "Standing again: Quin"
+        await press(phone, "Cast the same on all my ballots (4)")
+        await expect(phone.locator("main")).to_contain_text(message, timeout=10_000)
+        assert (await organiser.election(vote))["cast"] == 0
+        if correction != "notice":
+            await review(phone, "Rex")
+        await press(phone, "Cast the same on all my ballots (4)")
+        await expect(phone.locator(".notice.good")).to_have_count(4)
+        assert (await organiser.election(vote))["cast"] == 4
+
+
+async def test_directed_ballots_say_who_stands_again_and_are_then_cast_together(pages):
+    assembly, vote, _ = await directed_board(pages.town, "plurality", [[0], [1], [1]])
+    async with phone_of(pages, assembly, script=DEAF) as phone:
+        await assembly.open(vote)
+        await assembly.organiser.withdraw_candidate(vote, 0, "Kim")
+        await says(phone, "cannot be elected: Kim")
+        await phone.evaluate("globalThis.isDeaf = true")
+        await assembly.organiser.withdraw_candidate(vote, 0, "Kim", undo=True)
+        await press(phone, "Cast these ballots (3)")
+        await expect(phone.locator("main")).to_contain_text("Standing again: Kim", timeout=10_000)
+        await look(phone, "holder-standing-again")
+        assert (await assembly.organiser.election(vote))["cast"] == 0
+        await press(phone, "Cast these ballots (3)")
+        await says(phone, "Your own vote")
+        assert (await assembly.organiser.election(vote))["cast"] == 3
