@@ -33,7 +33,7 @@ def test_a_restore_cancels_and_repeats_an_election_that_waits_for_its_trustees(l
         assert (await town.ask("GET", "/api/elections", **script)).status == 200
         node.kill_ledger()
         node.settings.node_settings().state_file.unlink()
-        _, report = await restore._go_on(node.settings, force=True)
+        _, report = await restore._go_on(node.settings, is_rehearsal=True)
         assert '"Board" is cancelled, because it may have been counted after the backup' in report[-1]
         node.start_ledger()
         await asyncio.to_thread(town.cluster.wait_ready)

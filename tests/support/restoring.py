@@ -12,7 +12,7 @@ async def restore_town(town):
     await asyncio.to_thread(node.stop)
     node.settings.node_settings().state_file.unlink()
     try:
-        _, report = await restore._go_on(node.settings, force=True)
+        _, report = await restore._go_on(node.settings, is_rehearsal=True)
     finally:
         await _start(town)
     return "\n".join(report)

@@ -43,7 +43,7 @@ async def hold_election(script, committee):
     await script.refuses("withdrawTrustee", {"email": trustee["email"]}, {"email": other["email"]})
     await committee.ask("POST", f"{path}/trustees/withdraw", {"email": other["email"]})
     await script.refuses("copyElection", {}, {"voters": False})
-    await script.refuses("openElection", {}, {"by_hand": False})
+    await script.refuses("openElection", {}, {"roll_version": 999})
     await script.refuses("orderMail", {"kind": "invitation"}, {"kind": "reminder"})
     await mailed(script.town, unb64(script.ids["election"]))
     await script.refuses("startElection", {"mail": False}, {"mail": True})
