@@ -43,7 +43,7 @@ async def hold_election(script, committee):
     await script.refuses("withdrawTrustee", {"email": trustee["email"]}, {"email": other["email"]})
     await committee.ask("POST", f"{path}/trustees/withdraw", {"email": other["email"]})
     await script.refuses("copyElection", {}, {"voters": False})
-    await script.refuses("openElection", {}, {"roll_version": 999})
+    await script.repeats("openElection")
     await script.refuses("orderMail", {"kind": "invitation"}, {"kind": "reminder"})
     await mailed(script.town, unb64(script.ids["election"]))
     await script.refuses("startElection", {"mail": False}, {"mail": True})
@@ -101,7 +101,7 @@ async def hold_meeting(script, committee):
     meeting = await committee.meeting()
     script.ids["election"] = meeting
     await script.refuses("addItem", {"title": "Report"}, {"title": "Other"})
-    await script.refuses("addVote", {"questions": [BOARD]}, {"title": "Other"})
+    vote = await script.refuses("addVote", {"questions": [BOARD]}, {"title": "Other"})
     await script.refuses("copyMeeting", {"title": "Next"}, {"title": "Other"})
     tellers = [{"email": address()} for _ in range(2)]
     _, seats = await script.does_both("appointTeller", *tellers)
@@ -110,6 +110,8 @@ async def hold_meeting(script, committee):
     assert came["index"] > left["index"]
     script.ids["voter"] = came["voter"]
     await script.refuses("seatSubstitute", {"email": address()}, {"email": address()})
+    script.ids["election"] = vote["id"]
+    await script.refuses("openElection", {}, {"by_hand": True})
 
 
 async def nominate(script, committee):
