@@ -17,14 +17,13 @@ _DOUBTFUL_HEADING = re.compile(rf"({_NOUN})n?|no?")
 
 def numbers_ballots(heading: str, cells: Sequence[str]) -> bool:
     """Tells whether these first cells number the ballots. The less the heading says, the more the numbers must."""
-    digits = [cell.removesuffix(".0") for cell in cells if cell]
-    if len(digits) < _FEWEST_ROWS or not all(re.fullmatch("0*[1-9][0-9]{0,14}", cell) for cell in digits):
+    numbers = _numbers(cells)
+    if len(numbers) < _FEWEST_ROWS:
         return False
-    numbers = list(map(int, digits))
     steps = [later - earlier for earlier, later in pairwise(numbers)]
     are_many = len(numbers) > _LONGEST_RUN_BY_CHANCE
-    words = re.sub(r"[^\w#]|_", "", heading.casefold())
-    if _CLEAR_HEADING.fullmatch(words) or heading.casefold() == "no.":
+    words = _words(heading)
+    if _CLEAR_HEADING.fullmatch(words):
         return _is_most(len(set(numbers)), len(numbers))
     if not _DOUBTFUL_HEADING.fullmatch(words):
         return are_many and set(steps) == {1}
@@ -32,6 +31,24 @@ def numbers_ballots(heading: str, cells: Sequence[str]) -> bool:
     if are_many:
         return fill_their_range or _is_most(steps.count(1), len(steps))
     return fill_their_range and len(numbers) >= _FEWEST_DOUBTFUL_ROWS and numbers[0] == 1 and min(steps) > 0
+
+
+def may_number_ballots(heading: str, cells: Sequence[str]) -> bool:
+    """Tells whether a column that is counted deserves a warning: its heading fits, and many of its numbers differ."""
+    numbers = _numbers(cells)
+    words = _words(heading)
+    heading_fits = bool(_CLEAR_HEADING.fullmatch(words) or _DOUBTFUL_HEADING.fullmatch(words))
+    return heading_fits and len(set(numbers)) >= max(_FEWEST_ROWS, len(numbers) / 2)
+
+
+def _numbers(cells: Sequence[str]) -> list[int]:
+    """Returns the numbers in the filled cells, or none if any of them is not a positive whole number."""
+    digits = [cell.removesuffix(".0") for cell in cells if cell]
+    return list(map(int, digits)) if all(re.fullmatch("0*[1-9][0-9]{0,14}", cell) for cell in digits) else []
+
+
+def _words(heading: str) -> str:
+    return re.sub(r"[^\w#]|_", "", heading.casefold())
 
 
 def _is_most(part: int, whole: int) -> bool:

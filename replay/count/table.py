@@ -23,7 +23,7 @@ from ...voting.definitions.question import OTHER
 from ...voting.harmless import from_cell
 from ...voting.weight import Weight, in_units, split
 from . import labels
-from .ballot_numbers import SAMPLE_ROWS, numbers_ballots
+from .ballot_numbers import SAMPLE_ROWS, may_number_ballots, numbers_ballots
 from .contest import MOST_BALLOTS, BallotFile, BallotFileError, answer_of, checked_name, unread_note, whole_number
 from .ranking import CHOOSE as CHOOSE
 from .ranking import CellSplitter, column_order
@@ -33,6 +33,7 @@ LOWEST_IS_BEST = "The numbers were read as ranks: 1 is the best. If the highest 
 HIGHEST_IS_BEST = "The highest number was read as the best."
 NUMBERS_ARE_VOTES = "Each number was read as so many votes for that candidate."
 MAY_MARK_SPOILT = "Warning: {!r} was counted as a candidate. If it marks spoilt ballots, remove them from the file."
+MAY_NUMBER_BALLOTS = "Warning: {!r} was counted as a candidate. If it numbers the ballots, delete that column."
 _PERHAPS_BETWEEN_NAMES = re.compile("[,;>=|/]")
 
 
@@ -91,8 +92,18 @@ def read_table(table: Sheet, form: Form, grades: Sequence[str], hints: Hints) ->
     if contest.unread:
         contest.notes.append(unread_note(contest.unread))
     if not hints.options:
-        contest.notes.extend(MAY_MARK_SPOILT.format(name) for name in contest.options if labels.is_spoilt(name))
+        first_cells = {table.headings[at]: [row.cell(at) for row in sample] for at in columns}
+        contest.notes.extend(_doubts(contest.options, first_cells))
     return contest
+
+
+def _doubts(candidates: Sequence[str], first_cells: dict[str, list[str]]) -> Iterator[str]:
+    """Warns of each candidate whose column may hold something other than votes."""
+    for name in candidates:
+        if labels.says_spoilt(name):
+            yield MAY_MARK_SPOILT.format(name)
+        elif may_number_ballots(name, first_cells.get(name, [])):
+            yield MAY_NUMBER_BALLOTS.format(name)
 
 
 # -- rows and columns

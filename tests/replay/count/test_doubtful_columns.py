@@ -86,7 +86,7 @@ def test_a_spoilt_paper_without_marks_counts_as_blank(save):
         ("Lappu", range(1, 13), False),
         ("Petra", [1, 2, 3], True),
         ("Paper", [1, 2, 1], True),
-        ("No.", [1, 2, 4, 5], False),
+        ("No.", [1, 2, 4, 5, 6], False),
         ("Paper", [3, 7, 12, 4, 2, 9, 5, 1, 8, 11, 6], False),
         ("Paper", [*range(101, 112), 113], False),
         ("Paper", [8, 9, 10], True),
@@ -96,7 +96,8 @@ def test_a_spoilt_paper_without_marks_counts_as_blank(save):
         ("Paper", [7, 3, 9, 10, 5, 8, 6, 2, 7, 4, 9], True),
         ("Paper", [1, 2, 3], True),
         ("Paper", [1, 2, 3, 4, 6], False),
-        ("No.", [1, 2, 4, 3, 5, 6, 7, 7], False),
+        ("No.", [5, 4, 3, 5], True),
+        ("No.", [1, 1, 2, 3], True),
         ("Linen", [1, 1, 2, 3], True),
     ],
 )
@@ -107,10 +108,34 @@ def test_the_numbers_of_ballots_are_no_candidate(save, heading, numbers, is_cand
     assert (f"Columns that were not read: {heading}." in count["notes"]) != is_candidate
 
 
-def test_a_candidate_whose_column_may_mark_spoilt_ballots_gets_a_warning(save):
-    file = save("Ballot,Mira,Joon,Spoilt\n1,x,,\n2,x,x,\n3,,x,x\n")
-    assert "Warning: 'Spoilt' was counted as a candidate" in run("count", file, "--method=approval").output
-    declared = ["--option=Mira", "--option=Joon", "--option=Spoilt"]
+@pytest.mark.parametrize("counts", [False, True])
+@pytest.mark.parametrize(
+    ("heading", "numbers", "is_doubtful"),
+    [
+        ("Paper", [1, 2, 3, 4, 5, 5, 6, 7], True),
+        ("Paper", [1, 2, 3, 4, 5, 1, 2, 3, 4, 5], True),
+        ("Paper", [4, 1, 3], True),
+        ("No.", [1, 2, 4, 5], True),
+        ("No", [1, 2, 2, 1], False),
+        ("No", [5, 4, 5, 3, 5, 4, 4, 5], False),
+        ("Petra", [1, 2, 3], False),
+    ],
+)
+def test_a_candidate_whose_column_may_number_the_ballots_gets_a_warning(save, heading, numbers, is_doubtful, counts):
+    header, count = ("count,", "1,") if counts else ("", "")
+    file = save(f"{header}{heading},Mira,Joon\n" + "".join(f"{count}{number},2,1\n" for number in numbers))
+    command = ["count", file, "--method=score", "--rule=max_score=10"]
+    result = run(*command)
+    assert result.exit_code == 0
+    assert (f"Warning: {heading!r} was counted as a candidate" in result.output) == is_doubtful
+    assert "Warning" not in run(*command, "--option", heading, "--option=Mira", "--option=Joon").output
+
+
+@pytest.mark.parametrize("heading", ["Spoilt", "Spoiled ballots", "Blank/Spoilt"])
+def test_a_candidate_whose_column_may_mark_spoilt_ballots_gets_a_warning(save, heading):
+    file = save(f"Ballot,Mira,Joon,{heading}\n1,x,,\n2,x,x,\n3,,x,x\n")
+    assert f"Warning: {heading!r} was counted as a candidate" in run("count", file, "--method=approval").output
+    declared = ["--option=Mira", "--option=Joon", f"--option={heading}"]
     assert "Warning" not in run("count", file, "--method=approval", *declared).output
 
 
