@@ -8,7 +8,7 @@ import pytest
 from ballot.lists.columns import Chosen
 from ballot.lists.roll import read_roll
 from tests.support import node
-from tests.support.checked_lists import Result, labels
+from tests.support.checked_lists import Result, kinds, labels
 from tests.support.lists import A, B, C
 
 pytestmark = pytest.mark.slow
@@ -74,6 +74,22 @@ def test_a_member_on_a_line_of_her_own_gets_a_code(name: str, choices: dict[str,
 )
 def test_the_table_opens_if_lines_without_headings_may_be_no_members(text: str, is_clean: bool) -> None:
     assert check(text, {})["isClean"] == is_clean
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "1. Max Moor\n2.\n3. Petra Novak",
+        "(1) Max Moor\n(2)\n(3) Petra Novak",
+        "a) Max Moor\nb)\nc) Petra Novak",
+        "a. Max Moor\nb.\nc. Petra Novak",
+        f"1. Max Moor <{A}>\n2.\n3. Petra Novak <{B}>",
+    ],
+)
+def test_an_empty_numbered_line_gets_no_code_unless_it_is_ticked(text: str) -> None:
+    result = check(text, {})
+    assert (kinds(result), result["isClean"]) == (["voter", "out", "voter"], False)
+    assert kinds(check(text, {"answers": {"remark": True}})) == ["voter"] * 3
 
 
 @pytest.mark.parametrize("text", ["Ada Berg\n.\nBo Lind", "Name\nAda Berg\n…\nBo Lind"])

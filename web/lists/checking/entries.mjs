@@ -65,6 +65,8 @@ import { sharingEntries } from "./repeats.mjs";
 
 const VACANT =
   /^\W*(?:(?:vacant|vacancy|empty|unlet|unoccupied|unallocated)(?: \p{L}+)?|frei|leer(?:stand|stehend)?|unbesetzt|vakant|libre|vacante|inoccupée?)\W*$/iu;
+/** The number or letter of a list item in which nothing follows. */
+const EMPTY_ITEM = /^\(?(?:\d{1,4}|[a-z])[.)]$/;
 const ROUNDED = /^\d[.,]\d+E\+\d+$/;
 const BETWEEN_ADDRESSES = /\s*\n\s*|\s*\/\s*(?=[^\s@]+@)|\s+(?:&|and|or|und|oder|et|ou)\s+(?=[^\s@]+@)/g;
 
@@ -263,6 +265,7 @@ export class EntryReader {
     const { headingLine, listing } = this.grid;
     if (row.line < headingLine || this.remarks.has(row.line) || VACANT.test(name)) return true;
     if (hasAt(row)) return false;
+    if (EMPTY_ITEM.test(row.text.trim())) return true;
     // Two lists that were joined repeat their headings.
     const isHeadings = headingLine > 0 && row.cells.every((cell, place) => cell === listing.headings[place]);
     const isVacant = !name && row.cells.some((cell) => VACANT.test(cell));
