@@ -4,6 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.people import press, says
+from tests.support.directions import contests, direct, marking
 from tests.support.holders import Assembly, Owner
 from tests.support.pages.holder import directed_board, look, phone_of, review
 
@@ -42,7 +43,22 @@ async def test_a_member_hears_that_a_candidate_stands_again(pages):
         await assembly.organiser.withdraw_candidate(vote, 0, "Quin", undo=True)
         await press(phone, "Cast my vote")
         await says(phone, "Standing again: Quin")
+        await look(phone, "standing-again-in-a-meeting")
         assert (await assembly.organiser.election(vote))["cast"] == 0
+
+
+async def test_a_candidate_who_withdraws_a_second_time_no_longer_stands_again(pages):
+    assembly = await Assembly.begun(pages.town, Owner("Ada"), [], "open")
+    vote = await assembly.chair.add_vote({"questions": [CHAIR]})
+    async with phone_of(pages, assembly) as phone:
+        await assembly.open(vote)
+        await assembly.organiser.withdraw_candidate(vote, 0, "Quin")
+        await says(phone, "cannot be elected: Quin")
+        await assembly.organiser.withdraw_candidate(vote, 0, "Quin", undo=True)
+        await says(phone, "Standing again: Quin")
+        await assembly.organiser.withdraw_candidate(vote, 0, "Quin")
+        await says(phone, "cannot be elected: Quin")
+        await expect(phone.locator("main")).not_to_contain_text("Standing again")
 
 
 @pytest.mark.parametrize("correction", ["notice", "withdrawal", "reinstatement"])
@@ -90,3 +106,30 @@ async def test_directed_ballots_say_who_stands_again_and_are_then_cast_together(
         await press(phone, "Cast these ballots (3)")
         await says(phone, "Your own vote")
         assert (await assembly.organiser.election(vote))["cast"] == 3
+
+
+@pytest.mark.parametrize("is_directed", [False, True])
+async def test_a_stopped_cast_scrolls_to_the_corrected_question(pages, is_directed):
+    members = [Owner("Abel"), Owner("Berg")]
+    assembly = await Assembly.begun(pages.town, Owner("Ada"), members, "open")
+    questions = [CHAIR | {"text": text} for text in ("Chair?", "Treasurer?", "Secretary?", "Auditor?")]
+    vote = await assembly.chair.add_vote({"questions": questions})
+    if is_directed:
+        offices = await contests(assembly.ask, assembly.id)
+        answers = [marking(office, office["ballot"]["options"][0]) for office in offices]
+        for member in members:
+            await direct(assembly.ask, assembly.id, member.id, [], on_paper=True, contest_answers=answers)
+    async with phone_of(pages, assembly, script=DEAF) as phone:
+        await assembly.open(vote)
+        await assembly.organiser.withdraw_candidate(vote, 3, "Quin")
+        await says(phone, "cannot be elected: Quin")
+        if not is_directed:
+            for number in (3, 2, 1):
+                await phone.tap(f"#question-{number} label:has-text('Pia')")
+            await review(phone, "Pia")
+        await phone.evaluate("globalThis.isDeaf = true")
+        await assembly.organiser.withdraw_candidate(vote, 3, "Quin", undo=True)
+        await press(phone, "Cast these ballots (2)" if is_directed else "Cast the same on all my ballots (3)")
+        await expect(phone.get_by_text("Standing again: Quin")).to_be_in_viewport(ratio=1, timeout=10_000)
+        await look(phone, f"corrected-question-{'directed' if is_directed else 'free'}")
+        assert (await assembly.organiser.election(vote))["cast"] == 0

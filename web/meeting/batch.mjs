@@ -31,11 +31,11 @@ export class Batch {
    * like a single one, so none is lost or cast twice.
    * @param {(slip: Slip) => Marks[] | null} marksFor It is asked just before each cast. Null leaves the ballot out.
    * @param {string} noticeSeen The organiser's notice that was on the screen.
+   * @param {Record<number, string[]>} withdrawnSeen The withdrawals that were on the screen.
    */
-  async cast(marksFor, noticeSeen) {
+  async cast(marksFor, noticeSeen, withdrawnSeen) {
     const { round, slips } = this;
     const { seat } = round;
-    const withdrawnSeen = (round.showsDirected ? round.holder : round.slip?.corrected)?.withdrawn ?? {};
     for (const [place, slip] of slips.entries()) {
       // The stream may be lost without the page knowing, and a member may just have changed her answer.
       if (place === 0 || seat.isStale || !seat.isLive) await seat.catchUp();

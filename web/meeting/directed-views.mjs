@@ -88,7 +88,7 @@ function questionCard(holder, number, allGroups) {
   const withdrawn = holder.withdrawn[number]?.join(", ");
   const reinstated = holder.reinstated[number]?.join(", ");
   const filled = groups.filter(isFilledIn);
-  return html`<section class="question card">
+  return html`<section class="question card" id="question-${number}">
     <h2><bdi>${question.text}</bdi></h2>
     ${fullText(question.fullText)}
     ${withdrawn ? html`<p>${parts("vote.withdrawn", { names: asWritten(withdrawn) })}</p>` : nothing}

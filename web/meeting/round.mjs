@@ -95,6 +95,11 @@ export class Round {
     return Boolean(slip?.isBlank && slip !== this.chosen && this.holder?.isDirected(slip));
   }
 
+  /** The names that the screen shows as withdrawn, by question. @returns {Record<number, string[]>} */
+  get #withdrawnOnScreen() {
+    return (this.showsDirected ? this.holder : this.slip?.corrected)?.withdrawn ?? {};
+  }
+
   /** Shows one ballot by itself, or with null those that come first. @param {Slip | null} slip */
   turnTo(slip) {
     this.chosen = slip;
@@ -121,15 +126,25 @@ export class Round {
   async castTogether(slips, marksFor) {
     if (this.batch) return;
     const noticeSeen = this.slip.notice;
+    const withdrawnSeen = this.#withdrawnOnScreen;
     this.batch = new Batch(this, slips);
     this.seat.page.turn();
     try {
-      await this.batch.cast(marksFor, noticeSeen);
+      await this.batch.cast(marksFor, noticeSeen, withdrawnSeen);
     } finally {
       this.batch = null;
       this.slip?.prepare();
       this.seat.page.turn();
     }
+    if (this.slip && slips.includes(this.slip)) this.#scrollToCorrection(withdrawnSeen);
+  }
+
+  /** Scrolls to the first question whose withdrawals have changed. @param {Record<number, string[]>} withdrawnSeen */
+  #scrollToCorrection(withdrawnSeen) {
+    const withdrawn = this.#withdrawnOnScreen;
+    const numbers = [...this.definition.questions.keys()];
+    const corrected = numbers.find((number) => `${withdrawn[number] ?? []}` !== `${withdrawnSeen[number] ?? []}`);
+    if (corrected !== undefined) document.getElementById(`question-${corrected}`)?.scrollIntoView();
   }
 
   #isExcluded({ id }) {

@@ -38,6 +38,8 @@ export class Paper {
   orderSeed = "";
   /** @type {Record<number, string>} By question. */
   errors = {};
+  /** @type {Record<number, string[]>} Those who were last said to stand again, by question. */
+  #reinstated = {};
   /** What went wrong, in words. */
   problem = "";
   /** @type {{signers: number, servers: number} | null} */
@@ -141,6 +143,7 @@ export class Paper {
     this.isNoticeNew ||= this.notice !== (corrected?.notice ?? "");
     const withdrawnBefore = this.corrected?.withdrawn ?? {};
     this.corrected = corrected;
+    this.#retractReinstated();
     const hasReinstated = this.#pointOutReinstated(withdrawnBefore);
     if (this.unmarkWithdrawn() || hasReinstated) this.change(Number(Object.keys(this.errors)[0]));
     else this.page.update();
@@ -155,10 +158,20 @@ export class Paper {
     for (const number of this.asked) {
       const names = (withdrawnBefore[number] ?? []).filter((name) => !this.withdrawnFrom(number).includes(name));
       if (!names.length) continue;
+      this.#reinstated[number] = names;
       this.errors[number] = t("vote.reinstated", { names: names.join(", ") });
       hasAny = true;
     }
     return hasAny;
+  }
+
+  /** Removes the message that a candidate stands again if she has withdrawn once more. */
+  #retractReinstated() {
+    for (const number of this.asked) {
+      if (!this.#reinstated[number]?.some((name) => this.withdrawnFrom(number).includes(name))) continue;
+      delete this.#reinstated[number];
+      delete this.errors[number];
+    }
   }
 
   /** Whether a notice has come since the voter saw this one. Then the review shows it, and nothing is cast yet. */
