@@ -82,7 +82,9 @@ def test_the_table_opens_if_lines_without_headings_may_be_no_members(text: str, 
         "1. Max Moor\n2.\n3. Petra Novak",
         "(1) Max Moor\n(2)\n(3) Petra Novak",
         "a) Max Moor\nb)\nc) Petra Novak",
-        "a. Max Moor\nb.\nc. Petra Novak",
+        "A. Max Moor\nB.\nC. Petra Novak",
+        "i. Max Moor\nii.\niii. Petra Novak",
+        "1.) Max Moor\n2.)\n3.) Petra Novak",
         f"1. Max Moor <{A}>\n2.\n3. Petra Novak <{B}>",
     ],
 )
@@ -90,6 +92,10 @@ def test_an_empty_numbered_line_gets_no_code_unless_it_is_ticked(text: str) -> N
     result = check(text, {})
     assert (kinds(result), result["isClean"]) == (["voter", "out", "voter"], False)
     assert kinds(check(text, {"answers": {"remark": True}})) == ["voter"] * 3
+
+
+def test_members_may_all_be_known_by_a_number_with_a_full_stop() -> None:
+    assert labels(check("Member number\n1.\n2.\n3.", {})) == ["1.", "2.", "3."]
 
 
 @pytest.mark.parametrize("text", ["Ada Berg\n.\nBo Lind", "Name\nAda Berg\n…\nBo Lind"])

@@ -66,7 +66,7 @@ import { sharingEntries } from "./repeats.mjs";
 const VACANT =
   /^\W*(?:(?:vacant|vacancy|empty|unlet|unoccupied|unallocated)(?: \p{L}+)?|frei|leer(?:stand|stehend)?|unbesetzt|vakant|libre|vacante|inoccupée?)\W*$/iu;
 /** The number or letter of a list item in which nothing follows. */
-const EMPTY_ITEM = /^\(?(?:\d{1,4}|[a-z])[.)]$/;
+const EMPTY_ITEM = /^\(?(?:\d{1,4}|[a-zA-Z]|[ivx]{2,5}|[IVX]{2,5})(?:\.|\.?\))$/;
 const ROUNDED = /^\d[.,]\d+E\+\d+$/;
 const BETWEEN_ADDRESSES = /\s*\n\s*|\s*\/\s*(?=[^\s@]+@)|\s+(?:&|and|or|und|oder|et|ou)\s+(?=[^\s@]+@)/g;
 
@@ -122,6 +122,8 @@ export class EntryReader {
       setting.groups,
     );
     this.severalGroups = severalGroups(/** @type {string[]} */ ([...this.groups.values()]), setting.groups);
+    /** If no row has more than "7.", that is what the members are called. */
+    this.hasFilledItems = !rows.every(isEmptyItem);
     // Some programs write every whole number as 1041.0.
     this.hasFloats = rows.every((row) => /^(?!\d)|\.0$/.test(this.#cell(row, "number")));
   }
@@ -265,7 +267,7 @@ export class EntryReader {
     const { headingLine, listing } = this.grid;
     if (row.line < headingLine || this.remarks.has(row.line) || VACANT.test(name)) return true;
     if (hasAt(row)) return false;
-    if (EMPTY_ITEM.test(row.text.trim())) return true;
+    if (this.hasFilledItems && isEmptyItem(row)) return true;
     // Two lists that were joined repeat their headings.
     const isHeadings = headingLine > 0 && row.cells.every((cell, place) => cell === listing.headings[place]);
     const isVacant = !name && row.cells.some((cell) => VACANT.test(cell));
@@ -291,6 +293,9 @@ export class EntryReader {
 
 /** @param {Column} column */
 const placeOf = ({ number }) => number - 1;
+
+/** @param {Row} row */
+const isEmptyItem = ({ text }) => EMPTY_ITEM.test(text.trim());
 
 /** @param {Use} use */
 const isIdentifying = (use) => use === "name" || use === "number" || use === "email";
