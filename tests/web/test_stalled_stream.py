@@ -50,14 +50,22 @@ async def test_a_member_hears_that_a_candidate_stands_again(pages):
 async def test_a_candidate_who_withdraws_a_second_time_no_longer_stands_again(pages):
     assembly = await Assembly.begun(pages.town, Owner("Ada"), [], "open")
     vote = await assembly.chair.add_vote({"questions": [CHAIR]})
-    async with phone_of(pages, assembly) as phone:
+    async with phone_of(pages, assembly, script=DEAF) as phone:
         await assembly.open(vote)
+        for name in ("Quin", "Rex"):
+            await assembly.organiser.withdraw_candidate(vote, 0, name)
+        await says(phone, "cannot be elected: Quin, Rex")
+        await review(phone, "Pia")
+        await phone.evaluate("globalThis.isDeaf = true")
+        for name in ("Quin", "Rex"):
+            await assembly.organiser.withdraw_candidate(vote, 0, name, undo=True)
+        await press(phone, "Cast my vote")
+        await says(phone, "Standing again: Quin, Rex.")
+        await phone.evaluate("globalThis.isDeaf = false")
         await assembly.organiser.withdraw_candidate(vote, 0, "Quin")
-        await says(phone, "cannot be elected: Quin")
-        await assembly.organiser.withdraw_candidate(vote, 0, "Quin", undo=True)
-        await says(phone, "Standing again: Quin")
-        await assembly.organiser.withdraw_candidate(vote, 0, "Quin")
-        await says(phone, "cannot be elected: Quin")
+        await says(phone, "Standing again: Rex.")
+        await assembly.organiser.withdraw_candidate(vote, 0, "Rex")
+        await says(phone, "cannot be elected: Quin, Rex")
         await expect(phone.locator("main")).not_to_contain_text("Standing again")
 
 
@@ -128,6 +136,7 @@ async def test_a_stopped_cast_scrolls_to_the_corrected_question(pages, is_direct
                 await phone.tap(f"#question-{number} label:has-text('Pia')")
             await review(phone, "Pia")
         await phone.evaluate("globalThis.isDeaf = true")
+        await assembly.organiser.withdraw_candidate(vote, 0, "Rex")  # Nobody has marked him.
         await assembly.organiser.withdraw_candidate(vote, 3, "Quin", undo=True)
         await press(phone, "Cast these ballots (2)" if is_directed else "Cast the same on all my ballots (3)")
         await expect(phone.get_by_text("Standing again: Quin")).to_be_in_viewport(ratio=1, timeout=10_000)

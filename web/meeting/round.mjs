@@ -139,12 +139,14 @@ export class Round {
     if (this.slip && slips.includes(this.slip)) this.#scrollToCorrection(withdrawnSeen);
   }
 
-  /** Scrolls to the first question whose withdrawals have changed. @param {Record<number, string[]>} withdrawnSeen */
+  /** Scrolls to the question whose changed withdrawals have stopped a cast. @param {Record<number, string[]>} withdrawnSeen */
   #scrollToCorrection(withdrawnSeen) {
     const withdrawn = this.#withdrawnOnScreen;
     const numbers = [...this.definition.questions.keys()];
-    const corrected = numbers.find((number) => `${withdrawn[number] ?? []}` !== `${withdrawnSeen[number] ?? []}`);
-    if (corrected !== undefined) document.getElementById(`question-${corrected}`)?.scrollIntoView();
+    const changed = numbers.filter((number) => `${withdrawn[number] ?? []}` !== `${withdrawnSeen[number] ?? []}`);
+    if (!changed.length) return;
+    const cause = changed.find((number) => this.slips.some((slip) => slip.errors[number])) ?? changed[0];
+    document.getElementById(`question-${cause}`)?.scrollIntoView();
   }
 
   #isExcluded({ id }) {

@@ -158,20 +158,26 @@ export class Paper {
     for (const number of this.asked) {
       const names = (withdrawnBefore[number] ?? []).filter((name) => !this.withdrawnFrom(number).includes(name));
       if (!names.length) continue;
-      this.#reinstated[number] = names;
-      this.errors[number] = t("vote.reinstated", { names: names.join(", ") });
+      this.#showReinstated(number, names);
       hasAny = true;
     }
     return hasAny;
   }
 
-  /** Removes the message that a candidate stands again if she has withdrawn once more. */
+  /** Takes those who have withdrawn once more out of the message that they stand again. */
   #retractReinstated() {
     for (const number of this.asked) {
-      if (!this.#reinstated[number]?.some((name) => this.withdrawnFrom(number).includes(name))) continue;
-      delete this.#reinstated[number];
-      delete this.errors[number];
+      const names = this.#reinstated[number] ?? [];
+      const standing = names.filter((name) => !this.withdrawnFrom(number).includes(name));
+      if (standing.length < names.length) this.#showReinstated(number, standing);
     }
+  }
+
+  /** @param {number} number @param {string[]} names */
+  #showReinstated(number, names) {
+    this.#reinstated[number] = names;
+    if (names.length) this.errors[number] = t("vote.reinstated", { names: names.join(", ") });
+    else delete this.errors[number];
   }
 
   /** Whether a notice has come since the voter saw this one. Then the review shows it, and nothing is cast yet. */
