@@ -65,6 +65,7 @@ class Hall:
         await self.phone.wait_for_selector(RECORDED)
         assert await self.phone.evaluate("taps") == 2 + 1
         own = {f"elections/{b64(election)}", f"elections/{b64(election)}/credential", "votes"}
+        own.add(f"elections/{b64(election)}/status")  # A stalled stream would hide a correction.
         assert {path for path in asked if path and not re.search("^ledger/|/events", path)} == own
         brought = re.compile(rf"ledger/(checkpoint|openings/|(entries\?from|proof/inclusion\?index)={opened_at}&)")
         assert list(filter(brought.match, asked)) == []
