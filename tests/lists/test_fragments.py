@@ -94,8 +94,20 @@ def test_an_empty_numbered_line_gets_no_code_unless_it_is_ticked(text: str) -> N
     assert kinds(check(text, {"answers": {"remark": True}})) == ["voter"] * 3
 
 
-def test_members_may_all_be_known_by_a_number_with_a_full_stop() -> None:
-    assert labels(check("Member number\n1.\n2.\n3.", {})) == ["1.", "2.", "3."]
+@pytest.mark.parametrize("last_line", ["", "Total: 3", "As of January 2027", "4", "3a."])
+def test_members_may_be_known_by_a_number_with_a_full_stop(last_line: str) -> None:
+    assert labels(check(f"Member number\n1.\n2.\n3.\n{last_line}", {}))[:3] == ["1.", "2.", "3."]
+
+
+@pytest.mark.parametrize("text", ["1.\n2.\n3.", "7."])
+def test_bare_list_numbers_are_members_only_if_the_organiser_says_so(text: str) -> None:
+    assert labels(check(text, {})) == []
+    assert labels(check(text, {"columns": {1: "number"}})) == text.split()
+
+
+def test_an_empty_numbered_row_of_a_table_gets_no_code() -> None:
+    result = check("Member number\tName\n1.\tMax Moor\n2.\t\n3.\tPetra Novak", {})
+    assert kinds(result)[-3:] == ["voter", "out", "voter"]
 
 
 @pytest.mark.parametrize("text", ["Ada Berg\n.\nBo Lind", "Name\nAda Berg\n…\nBo Lind"])

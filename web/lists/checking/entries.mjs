@@ -107,8 +107,9 @@ export class EntryReader {
       grid.columns.filter((column) => !usedColumns.includes(column)),
     );
     this.postalLines = postalLines(this.postalColumns);
+    const hasKnownColumns = grid.headingLine > 0 || Object.values(chosen).some(isIdentifying);
     /** Without headings, a word alone in its row is only presumed to be a name. */
-    this.trustsNames = grid.headingLine > 0 || !setting.needsAddresses || Object.values(chosen).some(isIdentifying);
+    this.trustsNames = hasKnownColumns || !setting.needsAddresses;
 
     const { rows } = grid.listing;
     const weightedRows = "weight" in this.places ? rows.filter((row) => hasAt(row) || !row.cells.some(saysTotal)) : [];
@@ -122,8 +123,8 @@ export class EntryReader {
       setting.groups,
     );
     this.severalGroups = severalGroups(/** @type {string[]} */ ([...this.groups.values()]), setting.groups);
-    /** If no row has more than "7.", that is what the members are called. */
-    this.hasFilledItems = !rows.every(isEmptyItem);
+    /** In a table that names nobody, "7." is a member. Elsewhere it is an empty line of a numbered list. */
+    this.trustsListNumbers = hasKnownColumns && rows.every((row) => isEmptyItem(row) || !this.#name(row));
     // Some programs write every whole number as 1041.0.
     this.hasFloats = rows.every((row) => /^(?!\d)|\.0$/.test(this.#cell(row, "number")));
   }
@@ -267,7 +268,7 @@ export class EntryReader {
     const { headingLine, listing } = this.grid;
     if (row.line < headingLine || this.remarks.has(row.line) || VACANT.test(name)) return true;
     if (hasAt(row)) return false;
-    if (this.hasFilledItems && isEmptyItem(row)) return true;
+    if (!this.trustsListNumbers && isEmptyItem(row)) return true;
     // Two lists that were joined repeat their headings.
     const isHeadings = headingLine > 0 && row.cells.every((cell, place) => cell === listing.headings[place]);
     const isVacant = !name && row.cells.some((cell) => VACANT.test(cell));
