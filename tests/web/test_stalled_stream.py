@@ -21,14 +21,14 @@ TextDecoder.prototype.decode = function (...given) {
 CHAIR = {"text": "Chair?", "method": "plurality", "options": ["Pia", "Quin", "Rex"], "max_choices": 1}
 
 
-async def assembly_with_a_proxy_first(town):
-    """Returns a meeting in which the holder's own ballot is not the first of a batch, which goes by random ids."""
+async def ordered_assembly(town, names, *, is_holder_first):
+    """Returns a meeting with the holder's own ballot first in a batch, or not. A batch goes by random ids."""
     for _ in range(20):
-        members = [Owner(name) for name in ("Abel", "Berg", "Cruz")]
+        members = [Owner(name) for name in names]
         assembly = await Assembly.begun(town, Owner("Ada"), members, "open")
-        if any(member.id < assembly.holder.id for member in members):
+        if all(assembly.holder.id < member.id for member in members) == is_holder_first:
             return assembly
-    raise AssertionError("the holder's id always came first")
+    raise AssertionError("the ids never came in that order")
 
 
 async def test_a_member_hears_that_a_candidate_stands_again(pages):
@@ -71,7 +71,7 @@ async def test_a_candidate_who_withdraws_a_second_time_no_longer_stands_again(pa
 
 @pytest.mark.parametrize("correction", ["notice", "withdrawal", "reinstatement"])
 async def test_a_holder_sees_the_correction_that_stopped_another_of_her_ballots(pages, correction):
-    assembly = await assembly_with_a_proxy_first(pages.town)
+    assembly = await ordered_assembly(pages.town, ["Abel", "Berg", "Cruz"], is_holder_first=False)
     organiser = assembly.organiser
     vote = await assembly.chair.add_vote({"questions": [CHAIR]})
     async with phone_of(pages, assembly, script=DEAF) as phone:
@@ -142,3 +142,28 @@ async def test_a_stopped_cast_scrolls_to_the_corrected_question(pages, is_direct
         await expect(phone.get_by_text("Standing again: Quin")).to_be_in_viewport(ratio=1, timeout=10_000)
         await look(phone, f"corrected-question-{'directed' if is_directed else 'free'}")
         assert (await assembly.organiser.election(vote))["cast"] == 0
+
+
+@pytest.mark.parametrize("is_holder_first", [False, True])
+async def test_an_old_message_on_another_ballot_does_not_hide_what_stopped_the_cast(pages, is_holder_first):
+    assembly = await ordered_assembly(pages.town, ["Abel"], is_holder_first=is_holder_first)
+    organiser = assembly.organiser
+    questions = [CHAIR | {"text": text} for text in ("Chair?", "Treasurer?", "Secretary?", "Auditor?")]
+    vote = await assembly.chair.add_vote({"questions": questions})
+    async with phone_of(pages, assembly, script=DEAF) as phone:
+        await assembly.open(vote)
+        await organiser.withdraw_candidate(vote, 0, "Quin")
+        await says(phone, "cannot be elected: Quin")
+        await organiser.withdraw_candidate(vote, 0, "Quin", undo=True)
+        await says(phone, "Standing again: Quin")
+        for number in (3, 2, 1):
+            await phone.tap(f"#question-{number} label:has-text('Pia')")
+        await review(phone, "Pia")
+        await phone.evaluate("globalThis.isDeaf = true")
+        await organiser.withdraw_candidate(vote, 0, "Rex")
+        await organiser.withdraw_candidate(vote, 3, "Pia")
+        await press(phone, "Cast the same on all my ballots (2)")
+        message = phone.get_by_text("You had marked a candidate who has withdrawn")
+        await expect(message).to_be_in_viewport(ratio=1, timeout=10_000)
+        await look(phone, "corrected-question-after-an-old-message")
+        assert (await organiser.election(vote))["cast"] == 0

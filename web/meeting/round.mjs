@@ -145,7 +145,8 @@ export class Round {
     const numbers = [...this.definition.questions.keys()];
     const changed = numbers.filter((number) => `${withdrawn[number] ?? []}` !== `${withdrawnSeen[number] ?? []}`);
     if (!changed.length) return;
-    const cause = changed.find((number) => this.slips.some((slip) => slip.errors[number])) ?? changed[0];
+    const slipsOnScreen = this.showsDirected ? this.slips : [this.slip];
+    const cause = changed.find((number) => slipsOnScreen.some((slip) => slip.errors[number])) ?? changed[0];
     document.getElementById(`question-${cause}`)?.scrollIntoView();
   }
 
