@@ -41,6 +41,8 @@ const isSame = (one, other) => familyOf(one) !== "" && familyOf(one) === familyO
 export class LoginStore {
   /** Where the browser stores nothing, a login lasts until the page is left. @type {Login | null} */
   #unstored = null;
+  /** The login that another tab ended last. `localStorage` may show it a moment longer. @type {Login | undefined} */
+  #ended;
   /** @type {BroadcastChannel | undefined} */
   #channel;
   /** @type {(() => void) | undefined} */
@@ -76,14 +78,22 @@ export class LoginStore {
   }
 
   #lasting() {
-    return this.mayShare ? read("localStorage", this.key) : null;
+    const login = this.mayShare ? read("localStorage", this.key) : null;
+    return isSame(login, this.#ended) ? null : login;
+  }
+
+  /** Returns this tab's own login, if the page can use it. */
+  #own() {
+    const login = this.#unstored ?? read("sessionStorage", this.key);
+    return this.needsRole && login?.voting ? null : login;
   }
 
   /** @returns {Login | null} */
   load() {
-    const [own, lasting] = [this.#unstored ?? read("sessionStorage", this.key), this.#lasting()];
+    const own = this.#own();
+    const lasting = this.#lasting();
     if (own && lasting && isSame(own, lasting)) return lasting.until > own.until ? lasting : own;
-    return this.needsRole && (!own || own.voting) ? lasting : own;
+    return own ?? (this.needsRole ? lasting : null);
   }
 
   /** @param {Login | null} login */
@@ -129,9 +139,11 @@ export class LoginStore {
   #hear({ wanted, found, offered, renewed, ended, hasExpired }) {
     const [own, told] = [this.load(), renewed ?? offered];
     if (wanted) this.#offer();
+    if (ended) this.#ended = ended;
     if (own && found && isSame(own, found) && own.until > found.until) this.#channel?.postMessage({ renewed: own });
     if (own && told && isSame(own, told) && told.until > own.until) this.#hold(told);
-    if (isSame(own, ended) || (offered && !own && this.#onChange)) {
+    // `localStorage` may change before or after the offer arrives, so only the tab's own login counts here.
+    if (isSame(own, ended) || (offered && !this.#own() && this.#onChange)) {
       this.#hold(offered ?? null, hasExpired);
       this.#onChange?.();
     }
