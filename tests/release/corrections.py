@@ -230,7 +230,7 @@ CORRECTIONS = [
     new_in_minutes(
         "0.4.0",
         "The minutes word ties, limits and further rounds as the pages do.",
-        *("Not decided yet: the votes are tied", "Tied: (Di and Ed|Ed and Di)"),
+        *("Not decided yet: the votes are tied", "Tied: (Ada and Bo|Di and Ed|Ed and Di)"),
         "This result takes account of a ruling after the count",
         "Before the ruling on Ada, the seats had gone to Ada and Cy",
         *(r"Seats for Acme \(Ada, Bo\): at most 1", "Bo was passed over, because “Acme” may have no more seats"),
