@@ -22,7 +22,8 @@ TAB = """
     const { LoginStore } = await import("./web/lib/client/login-store.mjs");
     const login = (name) => ({ access: name, refresh: name.repeat(21), until: 1 });
     const writeToDisk = (name) => window.localStorage.setItem("login", JSON.stringify(name && login(name)));
-    const logins = new LoginStore(true, true);
+    let logins = new LoginStore(true, true);
+    const openPage = () => (logins = new LoginStore(true, true));
     let shown = null;
     const show = () => (shown = logins.load()?.access ?? null);
 """
@@ -34,6 +35,7 @@ def test_a_tab_follows_a_replaced_login_whenever_the_stored_one_reaches_it(at_en
     """A browser delivers changes of `localStorage` and messages between tabs in no fixed order."""
     shown = node.evaluate(f"""{TAB}
         writeToDisk("old");
+        openPage();
         logins.share(show);
         writeToDisk({at_end});
         hear({{ ended: login("old"), hasExpired: true }});
@@ -69,9 +71,24 @@ def test_a_tab_keeps_its_own_login_when_another_is_offered():
 def test_a_tab_drops_an_ended_login_that_still_seems_to_be_stored():
     shown = node.evaluate(f"""{TAB}
         writeToDisk("old");
+        openPage();
         show();
         logins.share(show);
         hear({{ ended: login("old") }});
         console.log(JSON.stringify(shown));
     """)
     assert shown == [None]
+
+
+def test_a_page_that_does_not_share_never_changes_to_another_stored_login():
+    shown = node.evaluate(f"""{TAB}
+        writeToDisk("old");
+        openPage();
+        const seen = [show()];
+        writeToDisk("new");
+        seen.push(show());
+        hear({{ ended: login("old") }});
+        hear({{ offered: login("new") }});
+        console.log(JSON.stringify([...seen, show()]));
+    """)
+    assert shown == [["old", "old", None]]

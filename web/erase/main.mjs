@@ -23,6 +23,7 @@ class OwnErasure extends Work {
   }
 
   async load() {
+    this.#preview = null;
     await this.try(() => this.#read());
     this.page.turn();
   }

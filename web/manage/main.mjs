@@ -275,7 +275,7 @@ async function followWelcomeLink() {
 
 /** Only signing out drops what is typed in this tab. */
 function followOtherTab() {
-  if (api.user || logins.hasExpired) return shown && turn();
+  if (api.user || logins.hasExpired) return turns > 0 && turn();
   stopKeeping();
   location.reload();
 }
@@ -299,7 +299,10 @@ async function load({ id, screen, part = "" }, isOvertaken) {
     await next.load?.();
     return next;
   } catch (error) {
-    if (isSignedOut(error)) return new Entry(desk, "", turn);
+    if (isSignedOut(error)) {
+      if (api.user && !isOvertaken()) api.keep.save(null, true);
+      return new Entry(desk, "", turn);
+    }
     if (NO_ACCESS.includes(error.refusal)) return { view: noAccess, isAlone: true };
     return {
       view: () => html`<h1>${t("manage.title")}</h1>${notice({ kind: "bad", text: explain(error).text })}${again()}`,

@@ -11,9 +11,14 @@ import { alone } from "./store.mjs";
  *   that signed in, and does so again in the place of a `refresh` token. `link`: a personal link signed in, and
  *   `refresh` is its secret.
  * @typedef {(path: string, body?: unknown) => Promise<any>} Send A request with JSON in and out.
- * @typedef {{load: () => Login | null, save: (login: Login | null, hasExpired?: boolean) => void, caughtUp?: Promise<unknown>}} Keep
- *   Where a login outlives its page. `hasExpired`: it ends although its user did not sign out. `caughtUp`: other tabs
- *   have had time to tell of their renewals.
+ */
+
+/**
+ * @typedef {object} Keep Where a login outlives its page.
+ * @property {() => Login | null} load
+ * @property {(login: Login | null, hasExpired?: boolean) => void} save `hasExpired`: it ends without a sign-out.
+ * @property {Promise<unknown>} [caughtUp] Other tabs have had time to tell of their renewals.
+ * @property {(login: Login, isBlocked: boolean) => void} [setBlocked] Keeps other tabs from using it.
  */
 
 const EARLY_MS = 30_000;
@@ -180,9 +185,12 @@ export class Account {
   async leave(comesBack = false) {
     const login = this.keep.load();
     this.keep.save(null, comesBack);
-    const body = JSON.stringify({ refresh_token: login?.refresh });
+    if (!login?.refresh || login.link) return;
+    const body = JSON.stringify({ refresh_token: login.refresh });
     const headers = { "Content-Type": "application/json" };
-    if (login?.refresh && !login.link) await send(this.nodes, "/api/auth/logout", { method: "POST", headers, body });
+    this.keep.setBlocked?.(login, true);
+    await send(this.nodes, "/api/auth/logout", { method: "POST", headers, body });
+    this.keep.setBlocked?.(login, false);
   }
 
   /** @type {<Path extends string>(path: Path) => Promise<import("#api").Answer<Path>>} */

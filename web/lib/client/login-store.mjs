@@ -22,10 +22,10 @@ function read(place, key) {
   }
 }
 
-/** False if the browser stores nothing. @param {Place} place @param {string} key @param {Login | null} login */
-function write(place, key, login) {
+/** False if the browser stores nothing. @param {Place} place @param {string} key @param {Login | true | null} value */
+function write(place, key, value) {
   try {
-    if (login) window[place].setItem(key, JSON.stringify(login));
+    if (value) window[place].setItem(key, JSON.stringify(value));
     else window[place].removeItem(key);
     return true;
   } catch {
@@ -39,10 +39,8 @@ const familyOf = (login) => (login?.refresh && !login.link ? login.refresh.slice
 const isSame = (one, other) => familyOf(one) !== "" && familyOf(one) === familyOf(other);
 
 export class LoginStore {
-  /** Where the browser stores nothing, a login lasts until the page is left. @type {Login | null} */
+  /** A login that is not in the tab's storage, and so lasts until the page is left. @type {Login | null} */
   #unstored = null;
-  /** The login that another tab ended last. `localStorage` may show it a moment longer. @type {Login | undefined} */
-  #ended;
   /** @type {BroadcastChannel | undefined} */
   #channel;
   /** @type {(() => void) | undefined} */
@@ -66,6 +64,9 @@ export class LoginStore {
       // Then each tab signs in by itself.
     }
     this.#channel?.addEventListener("message", ({ data }) => this.#hear(data));
+    if (read("localStorage", this.#blockKey(this.load()))) this.#hold(null);
+    // Only now: if a page took a later login from the disk, it would show one person and act as another.
+    if (needsRole && !this.load()) this.#unstored = this.#lasting();
     this.#catchUp();
   }
 
@@ -78,22 +79,15 @@ export class LoginStore {
   }
 
   #lasting() {
-    const login = this.mayShare ? read("localStorage", this.key) : null;
-    return isSame(login, this.#ended) ? null : login;
-  }
-
-  /** Returns this tab's own login, if the page can use it. */
-  #own() {
-    const login = this.#unstored ?? read("sessionStorage", this.key);
-    return this.needsRole && login?.voting ? null : login;
+    return this.mayShare ? read("localStorage", this.key) : null;
   }
 
   /** @returns {Login | null} */
   load() {
-    const own = this.#own();
+    const own = this.#unstored ?? read("sessionStorage", this.key);
+    if (!own || (this.needsRole && own.voting)) return null;
     const lasting = this.#lasting();
-    if (own && lasting && isSame(own, lasting)) return lasting.until > own.until ? lasting : own;
-    return own ?? (this.needsRole ? lasting : null);
+    return lasting && isSame(own, lasting) && lasting.until > own.until ? lasting : own;
   }
 
   /** @param {Login | null} login */
@@ -105,6 +99,21 @@ export class LoginStore {
     if (goesOn && familyOf(before))
       this.#channel?.postMessage(login ? { renewed: login } : { ended: before, hasExpired });
     else this.#offer();
+    // Other tabs may have begun a new login while this one was away.
+    if (hasExpired && this.#onChange) this.#channel?.postMessage({ wanted: true });
+  }
+
+  /**
+   * Keeps tabs that missed a sign-out from using its login, for as long as the nodes have not ended it.
+   * @param {Login} login @param {boolean} isBlocked
+   */
+  setBlocked(login, isBlocked) {
+    if (this.mayShare) write("localStorage", this.#blockKey(login), isBlocked || null);
+  }
+
+  /** @param {Login | null} login */
+  #blockKey(login) {
+    return `${this.key} ended ${familyOf(login)}`;
   }
 
   /** @param {Login | null} login */
@@ -139,11 +148,9 @@ export class LoginStore {
   #hear({ wanted, found, offered, renewed, ended, hasExpired }) {
     const [own, told] = [this.load(), renewed ?? offered];
     if (wanted) this.#offer();
-    if (ended) this.#ended = ended;
     if (own && found && isSame(own, found) && own.until > found.until) this.#channel?.postMessage({ renewed: own });
     if (own && told && isSame(own, told) && told.until > own.until) this.#hold(told);
-    // `localStorage` may change before or after the offer arrives, so only the tab's own login counts here.
-    if (isSame(own, ended) || (offered && !this.#own() && this.#onChange)) {
+    if (isSame(own, ended) || (offered && !own && this.#onChange)) {
       this.#hold(offered ?? null, hasExpired);
       this.#onChange?.();
     }

@@ -24,8 +24,7 @@ export class Entry {
     this.desk = desk;
     this.token = token;
     this.onDone = onDone;
-    // Somebody who is signed in gets here only if the nodes refuse their login.
-    this.#hasEnded = !token && (logins.hasExpired || Boolean(api.user));
+    this.#hasEnded = !token && logins.hasExpired;
     this.form = new Form(desk, "", "first-organiser", { email: "" }, IN_TAB);
     this.signIn = new SignIn(desk.page, () => this.#signedIn(), "");
   }
