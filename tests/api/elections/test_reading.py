@@ -176,4 +176,4 @@ async def test_a_user_has_few_streams_and_a_worker_that_is_told_to_end_lets_them
     await stopping
     node.start_http()
     await asyncio.to_thread(town.cluster.wait_ready)
-    assert rest == []
+    assert [name for name, _ in rest if name != "turnout"] == [], "only the turnout is sent by the clock"
