@@ -6,9 +6,19 @@ data=/var/lib/ballot-host
 server=
 trap '[ -z "$server" ] || { kill "$server"; wait "$server"; }; exit 0' TERM INT
 
+# Ends what a server left behind, because it may hold a port. Docker's init, process 1, has adopted it.
+# Commands of `docker compose exec` are not children of init, and keep running.
+end_orphans() {
+    [ $$ != 1 ] || return 0
+    grep -ls '^PPid:[[:space:]]*1$' /proc/[0-9]*/status | cut -d/ -f3 | while read -r pid; do
+        [ "$pid" = $$ ] || kill -KILL "$pid" 2>/dev/null
+    done
+}
+
 [ -e $data/host.json ] || echo "Not set up yet. Run: docker compose exec server ballot host install"
 while :; do
     if [ -e $data/host.json ] && [ ! -e $data/restoring ]; then
+        end_orphans
         ballot host run &
         server=$!
         echo "$server" >"$HOST_PID_FILE"

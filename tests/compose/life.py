@@ -34,6 +34,17 @@ https://{NAME} {{
   reverse_proxy 127.0.0.1:8000
 }}
 """
+PORT_HOLDER = """
+import socket, time
+for _ in range(6000):
+    try:
+        listener = socket.create_server(("", 80))
+    except OSError:
+        time.sleep(0.1)
+    else:
+        time.sleep(600)
+        break
+"""
 
 
 def surroundings(ending):
@@ -55,7 +66,17 @@ class Life:
         self.key, self.election = "", b""
 
     def steps(self):
-        return [self.start, self.install, self.open, self.crash, self.update, self.hide, self.count, self.restore]
+        return [
+            self.start,
+            self.install,
+            self.open,
+            self.crash,
+            self.leave_orphan,
+            self.update,
+            self.hide,
+            self.count,
+            self.restore,
+        ]
 
     def status_of(self, path):
         try:
@@ -115,6 +136,12 @@ class Life:
         """everything in the container is killed, and Docker starts it again"""
         os.kill(self.project.container["State"]["Pid"], signal.SIGKILL)
         wait_for("the restart", lambda: "Up" in self.project.compose("ps") and self.project.container["RestartCount"])
+        wait_for("the site", lambda: self.status_of("/api/_diag/ready") == 200)
+
+    def leave_orphan(self):
+        """the server ends and leaves a process on its port, and still starts again"""
+        self.project.run("sh", "-c", 'python3 -c "$0" >/dev/null 2>&1 &', PORT_HOLDER)
+        self.ballot_host("install")
         wait_for("the site", lambda: self.status_of("/api/_diag/ready") == 200)
 
     def update(self):
