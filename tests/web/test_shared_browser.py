@@ -37,6 +37,15 @@ async def new_tab(page, url):
     return tab
 
 
+async def continue_in_second_tab(first, pages, person):
+    """Signs in, and returns a second tab with that login. The first leaves for the manual, where it hears nothing."""
+    await open_account(first, pages.town, person)
+    second = await new_tab(first, pages.url + ACCOUNT)
+    await shows_login(second, person)
+    await first.goto(f"{pages.url}/help/")
+    return second
+
+
 async def test_a_stale_page_for_erasure_does_not_erase_the_next_person(pages):
     town = pages.town
     mia = await town.account()
@@ -60,10 +69,7 @@ async def test_a_tab_that_missed_a_sign_out_joins_the_next_login_and_ends_it(pag
     ann, _ = await organiser(town)
     bob, _ = await organiser(town)
     async with pages.at(ACCOUNT) as first:
-        await open_account(first, town, ann)
-        second = await new_tab(first, pages.url + ACCOUNT)
-        await shows_login(second, ann)
-        await first.goto(f"{pages.url}/help/")
+        second = await continue_in_second_tab(first, pages, ann)
         await sign_out(second)
         await open_account(second, town, bob)
         await first.goto(pages.url + ACCOUNT)
@@ -76,10 +82,7 @@ async def test_a_refused_login_is_not_kept_or_passed_on(pages):
     town = pages.town
     ann, _ = await organiser(town)
     async with pages.at(ACCOUNT) as first:
-        await open_account(first, town, ann)
-        second = await new_tab(first, pages.url + ACCOUNT)
-        await shows_login(second, ann)
-        await first.goto(f"{pages.url}/help/")
+        second = await continue_in_second_tab(first, pages, ann)
         await sign_out(second)
         await first.goto(pages.url + ACCOUNT)
         await says(first, "Your login has ended")
@@ -93,10 +96,7 @@ async def test_a_sign_out_that_reached_no_server_holds_for_a_tab_that_was_away(p
     town = pages.town
     bob, _ = await organiser(town)
     async with pages.at(ACCOUNT) as first:
-        await open_account(first, town, bob)
-        second = await new_tab(first, pages.url + ACCOUNT)
-        await shows_login(second, bob)
-        await first.goto(f"{pages.url}/help/")
+        second = await continue_in_second_tab(first, pages, bob)
         await second.route("**/api/auth/logout", lambda route: route.abort())
         await sign_out(second)
         await first.goto(pages.url + ACCOUNT)
