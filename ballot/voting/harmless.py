@@ -1,6 +1,6 @@
 """Keeps other people's text from acting: in a terminal, which obeys escapes, and in a spreadsheet, which runs formulas.
 
-`web/manage/result/sheet.mjs` writes the same cells.
+`web/manage/parts/sheet.mjs` writes the same cells.
 """
 
 import re

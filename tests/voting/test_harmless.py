@@ -32,7 +32,7 @@ def test_what_a_terminal_would_obey_is_not_printed(char):
 
 def test_page_and_command_write_the_same_cells_and_none_is_a_formula():
     assert {text: cell(text) for text in CELLS} == CELLS
-    code = f"""import {{cell}} from './web/manage/result/sheet.mjs';
+    code = f"""import {{cell}} from './web/manage/parts/sheet.mjs';
         console.log(JSON.stringify({json.dumps([*CELLS])}.map(cell)))"""
     [written] = node.evaluate(code)
     assert [row[0] for row in csv.reader(written)] == list(CELLS.values())

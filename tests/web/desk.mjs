@@ -18,7 +18,7 @@ globalThis.document = {
 const { api } = await import("../../web/ui/api.mjs");
 const { Desk } = await import("../../web/manage/desk.mjs");
 const { newCandidate } = await import("../../web/manage/contests/contest.mjs");
-const { bodyOf, correctionBody, draftOf } = await import("../../web/manage/draft/draft.mjs");
+const { bodyOf, correctionBody, draftOf } = await import("../../web/manage/contests/draft.mjs");
 const { firstFault } = await import("../../web/manage/contests/checks.mjs");
 const people = await import("../../web/manage/contests/people.mjs");
 

@@ -18,7 +18,7 @@ from tests.support import node
 )
 def test_a_time_that_the_clocks_skip_is_noticed(monkeypatch, zone, skipped, taken):
     monkeypatch.setenv("TZ", zone)
-    code = f"""import {{ isSkipped }} from "./web/manage/clock.mjs";
+    code = f"""import {{ isSkipped }} from "./web/manage/parts/clock.mjs";
         console.log(JSON.stringify({json.dumps(skipped + taken)}.filter(isSkipped)));"""
     assert node.evaluate(code) == [skipped]
 
@@ -26,7 +26,7 @@ def test_a_time_that_the_clocks_skip_is_noticed(monkeypatch, zone, skipped, take
 def test_a_deadline_names_the_readers_zone_unless_the_election_has_the_same_time(monkeypatch):
     monkeypatch.setenv("TZ", "America/New_York")
     code = """import { moment } from "./web/ui/i18n.mjs";
-        import { zone } from "./web/manage/clock.mjs";
+        import { zone } from "./web/manage/parts/clock.mjs";
         const zones = ["America/Toronto", "-04:00", "-05:00", "+04:00", "America/Denver", "Moon/Base", null, undefined];
         const isNamed = (time_zone) => moment("2027-04-09T02:00Z", { time_zone }).includes("Eastern Daylight Time");
         console.log(JSON.stringify([zones.filter((name) => !isNamed(name)), zone()]));"""
@@ -35,7 +35,7 @@ def test_a_deadline_names_the_readers_zone_unless_the_election_has_the_same_time
 
 def test_nominations_end_before_the_vote_by_default(monkeypatch):
     monkeypatch.setenv("TZ", "UTC")
-    code = """import { endOfNominations } from "./web/manage/clock.mjs";
+    code = """import { endOfNominations } from "./web/manage/parts/clock.mjs";
         const votes = [[null, null], [null, "2027-03-08"], ["2027-03-11", "2027-06-01"], [null, "2027-06-01"]];
         for (const [opens_at, closes_at] of votes)
           console.log(JSON.stringify(endOfNominations({ opens_at, closes_at }, new Date("2027-03-01"))));"""

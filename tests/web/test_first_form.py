@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 FORM = """
     const { hasUnsortedNames, newMotion, withNominations } = await import("./web/manage/contests/contest.mjs");
     const { tidyContest } = await import("./web/manage/contests/tidy.mjs");
-    const { startFrom } = await import("./web/manage/simple/starting-points.mjs");
+    const { startFrom } = await import("./web/manage/contests/starting-points.mjs");
     const draft = { contests: [newMotion("Which?")] };
     const choose = (...points) =>
       points.map((point) => Object.assign(draft, startFrom(draft, point)).contests[0]).at(-1);

@@ -17,7 +17,7 @@ QUESTION = Question("Who shall chair?", "plurality", ["Ada", "Grace"], 1)
 CHECK_AND_SEND = """async ({ id, text, choices, attempts }) => {
   const main = document.querySelector("script[src$='main.mjs']").src;
   const { checkList } = await import(new URL("../lists/checking/check.mjs", main));
-  const { enrol } = await import(new URL("review/sending.mjs", main));
+  const { enrol } = await import(new URL("draft/sending.mjs", main));
   const { voters } = checkList(text, choices, { groups: [], needsAddresses: true });
   const election = { id, way: "mail", status: "draft" };
   for (const share of attempts)

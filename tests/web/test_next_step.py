@@ -12,7 +12,7 @@ def test_only_the_second_round_of_a_mixnet_opens_without_new_keys() -> None:
         DRAFT | {"scheme": scheme, "first_round": first} for scheme in ("blind", "mixnet") for first in (None, "a")
     ]
     found = node.evaluate(f"""
-        import {{ missing }} from "./web/manage/next.mjs";
+        import {{ missing }} from "./web/manage/parts/next.mjs";
         for (const draft of {json.dumps(drafts)}) console.log(JSON.stringify(missing(draft).map(({{ key }}) => key)));
     """)
     assert found == [["next.trustees"], ["next.trustees"], ["next.trustees"], []]

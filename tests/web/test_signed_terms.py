@@ -22,7 +22,7 @@ CASES = [
 
 def test_other_trustees_another_threshold_and_other_times_are_noticed() -> None:
     found = node.evaluate(f"""
-        import {{ loadScheme }} from "./web/manage/scheme.mjs";
+        import {{ loadScheme }} from "./web/manage/parts/scheme.mjs";
         for (const [scheme, document, draft, people] of {json.dumps(CASES)}) {{
           const terms = Object.entries((await loadScheme({{ scheme }})).terms(document, draft, people));
           const differing = terms.filter(([, [signed, drafted]]) => JSON.stringify(signed) !== JSON.stringify(drafted));

@@ -1,7 +1,7 @@
 // The letters as a table, for the mail merge of a word processor or a printer's. These print every character, so a
 // number such as 04109 gets no apostrophe; only what a spreadsheet would run does.
 
-import { sheet } from "../manage/result/sheet.mjs";
+import { sheet } from "../manage/parts/sheet.mjs";
 import { shortAddress } from "./letters.mjs";
 
 /** The text of a CSV file. @param {Pick<import("./letters.mjs").Batch, "fingerprint" | "letters">} batch */

@@ -6,12 +6,12 @@ import { asWritten, button, field, notice, table } from "../ui/components.mjs";
 import { linkButton } from "../ui/controls.mjs";
 import { moment, parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { radios } from "./choices.mjs";
-import { fromField, toField } from "./clock.mjs";
-import { Component } from "./component.mjs";
-import { IN_TAB } from "./draft/keep.mjs";
-import { Form, submitting } from "./form.mjs";
-import { screenTitle } from "./frame.mjs";
+import { radios } from "./parts/choices.mjs";
+import { fromField, toField } from "./parts/clock.mjs";
+import { Component } from "./parts/component.mjs";
+import { Form, submitting } from "./parts/form.mjs";
+import { screenTitle } from "./parts/frame.mjs";
+import { IN_TAB } from "./parts/keep.mjs";
 
 /** @import { Schemas } from "#api" */
 

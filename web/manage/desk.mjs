@@ -5,21 +5,21 @@ import { api, isSignedOut, shortForm } from "../ui/api.mjs";
 import { progress } from "../ui/components.mjs";
 import { html, nothing, replaceHash } from "../ui/page.mjs";
 import { Work } from "../ui/work.mjs";
-import { inAWeek } from "./clock.mjs";
 import { Keyring } from "./codes/keyring.mjs";
 import { loadCodeTools, usesCodes } from "./codes/loading.mjs";
-import { Stopped } from "./codes/prompt.mjs";
+import { blank, bodyOf, draftOf } from "./contests/draft.mjs";
 import { createElection, newRequest } from "./draft/creating.mjs";
-import { blank, bodyOf, draftOf } from "./draft/draft.mjs";
 import { Edit, requireKnownPeople } from "./draft/edit.mjs";
-import { forget, forgetList, keep, kept, moveNewList } from "./draft/keep.mjs";
-import { address, CORRECTION, CORRECTION_SCREENS, NEW } from "./route.mjs";
-import { TrusteeKeys } from "./trustee-keys.mjs";
+import { inAWeek } from "./parts/clock.mjs";
+import { forget, forgetList, keep, kept, moveNewList } from "./parts/keep.mjs";
+import { Stopped } from "./parts/prompt.mjs";
+import { address, CORRECTION, CORRECTION_SCREENS, NEW } from "./parts/route.mjs";
+import { TrusteeKeys } from "./parts/trustee-keys.mjs";
 
 /**
  * @import { Schemas } from "#api"
  * @import { Request } from "./draft/creating.mjs"
- * @import { Draft } from "./draft/draft.mjs"
+ * @import { Draft } from "./contests/draft.mjs"
  * @typedef {Schemas["ElectionView"] & {basis?: string, converted?: boolean}} Election While a vote is being corrected,
  *   it also has the fields of GET …/reissue.
  * @typedef {Draft & {request: Request, isSignedIn?: boolean}} NewDraft
@@ -47,7 +47,7 @@ export class Desk extends Work {
   codes = new Keyring(this);
   /** What the work at hand waits for. @type {{view: () => unknown, decline: () => void} | null} */
   prompt = null;
-  /** The form that was last opened above the screen. @type {import("./dialog.mjs").Dialog | null} */
+  /** The form that was last opened above the screen. @type {import("./parts/dialog.mjs").Dialog | null} */
   dialog = null;
   /** @type {{label: string, value?: number} | null} */
   #doing = null;
@@ -77,7 +77,7 @@ export class Desk extends Work {
     return /** @type {Election} */ (this.#edit?.election ?? null);
   }
 
-  /** What is typed about it, kept in this browser until it is saved: see `draft.mjs`. */
+  /** What is typed about it, kept in this browser until it is saved: see `contests/draft.mjs`. */
   get draft() {
     return /** @type {Draft} */ (this.#edit?.draft ?? null);
   }

@@ -5,15 +5,15 @@ import { notice, progress } from "../ui/components.mjs";
 import { icon, linkButton } from "../ui/controls.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { Component } from "./component.mjs";
 import { closing } from "./dashboard/figures.mjs";
-import { wasInvited } from "./dashboard/invitations.mjs";
-import { kept } from "./draft/keep.mjs";
-import { electionList } from "./election-list.mjs";
 import { unfinishedCopyNotes } from "./meeting/unfinished-copies.mjs";
-import { awaitsTicks, hasEverybodyVoted, holdsTheOnlyKey, isDeleted, nextStep, votesIn } from "./next.mjs";
-import { address, NEW } from "./route.mjs";
-import { mayDraft } from "./stages.mjs";
+import { Component } from "./parts/component.mjs";
+import { electionList } from "./parts/election-list.mjs";
+import { wasInvited } from "./parts/invitations.mjs";
+import { kept } from "./parts/keep.mjs";
+import { awaitsTicks, hasEverybodyVoted, holdsTheOnlyKey, isDeleted, nextStep, votesIn } from "./parts/next.mjs";
+import { address, NEW } from "./parts/route.mjs";
+import { mayDraft } from "./parts/stages.mjs";
 
 const REMIND_WITHIN_MS = 2 * 86_400_000;
 /** The sections of the page, each with the states of its elections and meetings. */

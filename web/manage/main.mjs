@@ -13,10 +13,9 @@ import { Entry } from "./account/entry.mjs";
 import { WelcomeLink } from "./account/welcome.mjs";
 import { outdatedNote } from "./codes/notes.mjs";
 import { Desk } from "./desk.mjs";
-import { forgetAll, stopKeeping } from "./draft/keep.mjs";
-import { framed } from "./frame.mjs";
-import { meetingScreens, usualScreen } from "./meeting/tabs.mjs";
-import { needsNoVote, nextStep } from "./next.mjs";
+import { framed } from "./parts/frame.mjs";
+import { forgetAll, stopKeeping } from "./parts/keep.mjs";
+import { needsNoVote, nextStep } from "./parts/next.mjs";
 import {
   ACCOUNT,
   ARCHIVE,
@@ -28,8 +27,9 @@ import {
   readRoute,
   SUCCESSOR,
   welcomeIn,
-} from "./route.mjs";
-import { isOver, mayDraft } from "./stages.mjs";
+} from "./parts/route.mjs";
+import { isOver, mayDraft } from "./parts/stages.mjs";
+import { meetingScreens, usualScreen } from "./parts/tabs.mjs";
 
 const SCREENS = {
   home: () => import("./home.mjs"),
@@ -55,7 +55,7 @@ const SCREENS = {
   proxies: () => import("./roll/proxies.mjs"),
   paper: () => import("./paper/screen.mjs"),
   results: () => (needsNoVote(desk.election) ? import("./result/concluding.mjs") : import("./result/results.mjs")),
-  copy: () => import("./draft/copy.mjs"),
+  copy: () => import("./result/copy.mjs"),
 };
 const OF_MEETINGS = {
   prepare: () => import("./meeting/summary.mjs"),
@@ -121,7 +121,7 @@ const MOVED = new Map([
  * @property {() => void} [onShown] Called once it is drawn and scrolled to its top.
  * @property {boolean} [isAlone] It is shown without the frame.
  * @property {boolean} [isWide]
- * @property {import("./frame.mjs").Results} [results]
+ * @property {import("./parts/frame.mjs").Results} [results]
  * @property {() => unknown[]} [announcements]
  * @property {(file: File) => unknown} [openFile] Only the home page has it.
  */

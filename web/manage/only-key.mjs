@@ -6,10 +6,10 @@ import { ask, button, dialog, progress } from "../ui/components.mjs";
 import { linkButton } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { prompt, SideWork, Stopped } from "./codes/prompt.mjs";
-import { submitting } from "./form.mjs";
-import { LockedFile } from "./passphrase.mjs";
-import { loadOwnCount, loadOwnKey } from "./scheme.mjs";
+import { submitting } from "./parts/form.mjs";
+import { LockedFile } from "./parts/passphrase.mjs";
+import { prompt, SideWork, Stopped } from "./parts/prompt.mjs";
+import { loadOwnCount, loadOwnKey } from "./parts/scheme.mjs";
 
 /** @import { Desk } from "./desk.mjs" */
 

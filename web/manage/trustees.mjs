@@ -7,18 +7,18 @@ import { button, field, notice } from "../ui/components.mjs";
 import { linkButton } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { Component } from "./component.mjs";
-import { confirmStep } from "./dashboard/confirmation.mjs";
-import { IN_TAB } from "./draft/keep.mjs";
-import { Form } from "./form.mjs";
-import { screenTitle } from "./frame.mjs";
-import { holdsTheOnlyKey, trusteesWithoutKey } from "./next.mjs";
+import { Component } from "./parts/component.mjs";
+import { confirmStep } from "./parts/confirmation.mjs";
+import { Form } from "./parts/form.mjs";
+import { screenTitle } from "./parts/frame.mjs";
+import { IN_TAB } from "./parts/keep.mjs";
+import { holdsTheOnlyKey, trusteesWithoutKey } from "./parts/next.mjs";
+import { loadOwnKey } from "./parts/scheme.mjs";
+import { takesTurns } from "./parts/trustee-keys.mjs";
 import { electionNamingField } from "./questions/naming.mjs";
 import { lostKeys } from "./result/giving-up.mjs";
-import { loadOwnKey } from "./scheme.mjs";
 import { isOneServer } from "./servers.mjs";
 import { OwnKey } from "./simple/own-key.mjs";
-import { takesTurns } from "./trustee-keys.mjs";
 
 /** @typedef {import("#api").Schemas["InvitedView"]} Invited */
 

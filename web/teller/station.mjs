@@ -1,11 +1,11 @@
 // @ts-check
 // Follows the meeting for a teller who is signed in.
 
-import { lacksNames, openFirst } from "../manage/codes/names.mjs";
 import { Desk } from "../manage/desk.mjs";
 import { Controls } from "../manage/meeting/controls.mjs";
 import { Follower } from "../manage/meeting/follower.mjs";
 import { Hands } from "../manage/meeting/hands.mjs";
+import { lacksNames, openFirst } from "../manage/parts/names.mjs";
 import { api, shortForm } from "../ui/api.mjs";
 import { asWritten, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";

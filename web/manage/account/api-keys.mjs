@@ -6,11 +6,11 @@ import { asWritten, button, notice } from "../../ui/components.mjs";
 import { backLink, linkButton } from "../../ui/controls.mjs";
 import { moment, parts, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { radios } from "../choices.mjs";
-import { Component } from "../component.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { Form } from "../form.mjs";
-import { ACCOUNT } from "../route.mjs";
+import { radios } from "../parts/choices.mjs";
+import { Component } from "../parts/component.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { Form } from "../parts/form.mjs";
+import { ACCOUNT } from "../parts/route.mjs";
 
 /** @import { Schemas } from "#api" */
 

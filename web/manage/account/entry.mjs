@@ -6,8 +6,8 @@ import { button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, replaceHash } from "../../ui/page.mjs";
 import { SignIn } from "../../ui/signin.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
-import { Form } from "../form.mjs";
+import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
 import { stayChoice } from "./staying.mjs";
 
 export class Entry {

@@ -6,10 +6,10 @@ import { asWritten, button, notice } from "../../ui/components.mjs";
 import { backLink } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
-import { Form } from "../form.mjs";
+import { Component } from "../parts/component.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
 
 export class Screen extends Component {
   /** The address of the successor, once all is handed over. */

@@ -5,8 +5,8 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { mayDraft } from "../stages.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { mayDraft } from "../parts/stages.mjs";
 
 /** @import { Screen } from "./screen.mjs" */
 

@@ -5,9 +5,9 @@ import { api } from "../../ui/api.mjs";
 import { button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { Dialog } from "../dialog.mjs";
-import { submitting } from "../form.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { submitting } from "../parts/form.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 
 const SECTION = "password";
 

@@ -8,10 +8,10 @@ import { saveFile } from "../../ui/files.mjs";
 import { plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { qrCode } from "../../ui/qr.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { Dialog } from "../dialog.mjs";
-import { submitting } from "../form.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { submitting } from "../parts/form.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 
 /** @import { Schemas } from "#api" */
 

@@ -3,7 +3,7 @@
 // a mail scanner that opens it neither uses it up nor gets a login.
 
 import { api, NoAnswer } from "../../ui/api.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
 
 const KEY = "welcome";
 

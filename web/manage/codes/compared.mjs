@@ -3,9 +3,9 @@
 import { follow } from "../../lib/client/issuing.mjs";
 import { isFor } from "../../lib/counting/conditions.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { kept } from "../draft/keep.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
-import { someOf } from "./names.mjs";
+import { kept } from "../parts/keep.mjs";
+import { someOf } from "../parts/names.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 
 /**
  * @typedef {import("../../lib/client/code-file.mjs").Member} Member

@@ -8,8 +8,8 @@ import { isSingleFile } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { LockedFile, NewPassphrase } from "../passphrase.mjs";
-import { prompt, Stopped } from "./prompt.mjs";
+import { LockedFile, NewPassphrase } from "../parts/passphrase.mjs";
+import { prompt, Stopped } from "../parts/prompt.mjs";
 
 /** @import { Desk } from "../desk.mjs" */
 

@@ -10,10 +10,10 @@ import { isRecognised } from "../../lists/likeness.mjs";
 import { Register } from "../../lists/members.mjs";
 import { Refused } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
+import { membersOf } from "../parts/names.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 import { act } from "./acts.mjs";
-import { membersOf } from "./names.mjs";
-import { Stopped } from "./prompt.mjs";
 
 /** @typedef {import("../desk.mjs").Desk} Desk */
 

@@ -4,10 +4,10 @@ import { hex } from "../../lib/format/bytes.mjs";
 import { api, Refused } from "../../ui/api.mjs";
 import { saveFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { Component } from "../component.mjs";
+import { Component } from "../parts/component.mjs";
+import { membersOf } from "../parts/names.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 import { loadCodeTools } from "./loading.mjs";
-import { membersOf } from "./names.mjs";
-import { Stopped } from "./prompt.mjs";
 
 /** @typedef {import("../../lib/client/code-file.mjs").CodeFile} CodeFile */
 

@@ -6,14 +6,14 @@ import { asWritten, button, field, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { radioButtons } from "../choices.mjs";
-import { Component } from "../component.mjs";
-import { screenTitle } from "../frame.mjs";
+import { radioButtons } from "../parts/choices.mjs";
+import { Component } from "../parts/component.mjs";
+import { screenTitle } from "../parts/frame.mjs";
+import { openFirst, someOf } from "../parts/names.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 import { compared } from "./compared.mjs";
-import { openFirst, someOf } from "./names.mjs";
 import { savedNote } from "./notes.mjs";
 import { printLetters, putLettersAway, saveForMerge } from "./printing.mjs";
-import { Stopped } from "./prompt.mjs";
 import { offerNewCode } from "./replacing.mjs";
 
 /** @import { Holder } from "./compared.mjs" */

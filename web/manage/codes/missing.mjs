@@ -3,11 +3,11 @@
 import { asWritten, button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { WITH_PAPER } from "../next.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
+import { Component } from "../parts/component.mjs";
+import { someOf } from "../parts/names.mjs";
+import { WITH_PAPER } from "../parts/next.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 import { loadCodeTools } from "./loading.mjs";
-import { someOf } from "./names.mjs";
 
 export class MissingCodes extends Component {
   #voters = [];

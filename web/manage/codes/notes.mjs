@@ -4,8 +4,8 @@ import { recoverFrom } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
-import { address } from "../route.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
+import { address } from "../parts/route.mjs";
 
 /** Under which name the code file was saved, after it was made or changed. @param {import("../desk.mjs").Desk} desk */
 export function savedNote({ codes, election, meeting }) {

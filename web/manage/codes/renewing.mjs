@@ -7,11 +7,10 @@ import { base64url } from "../../lib/format/bytes.mjs";
 import { sortedById } from "../../lists/mixing.mjs";
 import { api } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
-import { pieces } from "../roll/roll-sending.mjs";
+import { membersOf } from "../parts/names.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { pieces, wholeRoll } from "../parts/roll-pages.mjs";
 import { giveCodes, making } from "./giving.mjs";
-import { membersOf } from "./names.mjs";
-import { Stopped } from "./prompt.mjs";
 
 /**
  * @import { Schemas } from "#api"

@@ -5,10 +5,10 @@ import { ask, asWritten, button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { qrCode } from "../../ui/qr.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 import { compared } from "./compared.mjs";
 import { giveCodes, linkMaker } from "./giving.mjs";
-import { Stopped } from "./prompt.mjs";
 
 /** @import { Desk } from "../desk.mjs" */
 

@@ -13,18 +13,18 @@ import { DEFINITIONS, weightClassesOf } from "../../schemes/definitions.mjs";
 import { asWritten, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { someOf } from "../parts/names.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
+import { prompt, Stopped } from "../parts/prompt.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
+import { loadScheme } from "../parts/scheme.mjs";
+import { fingerprintList } from "../parts/trustee-keys.mjs";
 import { onlyFor } from "../questions/groups.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
-import { loadScheme } from "../scheme.mjs";
-import { fingerprintList } from "../trustee-keys.mjs";
 import { act, patiently } from "./acts.mjs";
 import { compared } from "./compared.mjs";
 import { canMerge, merging, regrouping } from "./merging.mjs";
-import { someOf } from "./names.mjs";
 import { digitsOf, ordersFor } from "./orders.mjs";
-import { prompt, Stopped } from "./prompt.mjs";
 
 const DIGEST_BYTES = 32;
 /** A vote in a meeting gets its closing time as it opens: a day later, by a clock that may differ from this one. */

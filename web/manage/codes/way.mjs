@@ -6,8 +6,8 @@ import { button, choice, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
 
 const WAYS = ["mail", "code", "both"];
 

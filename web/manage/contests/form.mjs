@@ -3,7 +3,7 @@
 
 import { field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { checkbox } from "../choices.mjs";
+import { checkbox } from "../parts/choices.mjs";
 import { withRules } from "./contest.mjs";
 import { withDefaultTies } from "./ties.mjs";
 

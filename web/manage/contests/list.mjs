@@ -8,12 +8,11 @@ import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { submitting } from "../form.mjs";
+import { Component } from "../parts/component.mjs";
+import { submitting } from "../parts/form.mjs";
 import { Example } from "../questions/example.mjs";
 import { outvotedWarning } from "../questions/groups.mjs";
 import { Quorums } from "../roll/quorum.mjs";
-import { proposedTitle } from "../simple/starting-points.mjs";
 import { faultsOf, isUncontested } from "./checks.mjs";
 import {
   emptyLines,
@@ -35,6 +34,7 @@ import { candidateFields, commonParts, questionFields, textField, wordingField }
 import { listFields, listsPart } from "./party-lists.mjs";
 import { Preview } from "./preview.mjs";
 import { ruleParts, rulesToAdd, withNone } from "./rules.mjs";
+import { proposedTitle } from "./starting-points.mjs";
 import { questionOf, tidyContest } from "./tidy.mjs";
 
 /**

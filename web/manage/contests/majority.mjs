@@ -7,7 +7,7 @@ import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { distinctRounds } from "../../ui/rules.mjs";
-import { menu } from "../choices.mjs";
+import { menu } from "../parts/choices.mjs";
 import { typedShare, USUAL_SHARES } from "./amounts.mjs";
 import { takesConditions } from "./checks.mjs";
 import { withRules } from "./contest.mjs";

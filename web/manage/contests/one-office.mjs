@@ -4,7 +4,7 @@
 import { asWritten, choice, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
+import { checkbox } from "../parts/choices.mjs";
 import { hasLists, kindOf, newId } from "./contest.mjs";
 import { repeatedIn, spellingsOf } from "./people.mjs";
 

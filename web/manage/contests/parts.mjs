@@ -6,8 +6,8 @@ import { traitsOf } from "../../lib/counting/traits.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkboxes, menu, radioButtons } from "../choices.mjs";
-import { address, NEW } from "../route.mjs";
+import { checkboxes, menu, radioButtons } from "../parts/choices.mjs";
+import { address, NEW } from "../parts/route.mjs";
 import { candidateTable, changeCandidate } from "./candidates.mjs";
 import { facesYesOrNo, isUncontested } from "./checks.mjs";
 import {
@@ -59,7 +59,7 @@ export function seatsField(form) {
 export function questionFields(form) {
   const { contest, number } = form;
   const obstacle = obstacleToLists(form);
-  /** @type {import("../choices.mjs").Option[]} */
+  /** @type {import("../parts/choices.mjs").Option[]} */
   const kinds = [
     ...menu("kind", ["motion", "people", "things"]),
     ["lists", t("kind.lists"), obstacle, Boolean(obstacle)],
@@ -108,7 +108,7 @@ const oneOfficeCaveat = ({ desk, draft }) =>
 /** What happens while there is a seat for every candidate. @param {ContestForm} form */
 function unopposedFields(form) {
   const { contest, number } = form;
-  /** @type {import("../choices.mjs").Option[]} */
+  /** @type {import("../parts/choices.mjs").Option[]} */
   const options = [
     ["yes_no", t("options.unopposed.yes_no")],
     ["elected", t("options.unopposed"), `${t("options.unopposed.about")} ${oneOfficeCaveat(form)}`.trim()],

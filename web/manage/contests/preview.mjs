@@ -2,7 +2,7 @@
 // Asks a node which questions a contest makes while it is being typed.
 
 import { api } from "../../ui/api.mjs";
-import { Component } from "../component.mjs";
+import { Component } from "../parts/component.mjs";
 import { tidyContest } from "./tidy.mjs";
 
 const TYPING_MS = 300;

@@ -14,7 +14,7 @@ import {
   USUAL_NONE,
   winningSentences,
 } from "../../ui/rules.mjs";
-import { menu } from "../choices.mjs";
+import { menu } from "../parts/choices.mjs";
 import { candidateTable, changeCandidate } from "./candidates.mjs";
 import { canStayOpen, facesYesOrNo, isRuledOut, takesConditions, unfitParts } from "./checks.mjs";
 import { confirmationOf, kindOf, newCandidate, newId, seatsOf, standing, withRules } from "./contest.mjs";

@@ -6,7 +6,7 @@ import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { listSentences } from "../../ui/rules.mjs";
-import { radioButtons } from "../choices.mjs";
+import { radioButtons } from "../parts/choices.mjs";
 import { hasLists } from "./contest.mjs";
 import { numbers } from "./form.mjs";
 import { tidyRules } from "./tidy.mjs";
@@ -23,7 +23,7 @@ function requiredChoice(rule, values) {
   const fields = (form) => {
     const id = `${rule}-${form.number}`;
     const error = form.desk.errorAt(id);
-    /** @type {import("../choices.mjs").Option[]} */
+    /** @type {import("../parts/choices.mjs").Option[]} */
     const options = values.map((value) => [value, t(`${rule}.${value}`), t(`${rule}.${value}.about`)]);
     return html`<fieldset id=${id} tabindex="-1"><legend>${t(`field.${rule}`)}</legend>
       <p class="hint">${t("formula.hint")}</p>

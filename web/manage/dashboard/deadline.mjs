@@ -5,14 +5,14 @@ import { api } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
-import { fromField, isSkipped, toField, zone } from "../clock.mjs";
 import { act } from "../codes/acts.mjs";
-import { Dialog } from "../dialog.mjs";
-import { Form } from "../form.mjs";
-import { hasEverybodyVoted, isRunning } from "../next.mjs";
-import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
-import { confirmStep } from "./confirmation.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { fromField, isSkipped, toField, zone } from "../parts/clock.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { Form } from "../parts/form.mjs";
+import { hasEverybodyVoted, isRunning } from "../parts/next.mjs";
+import { readSecrecy, secrecyNotice } from "../parts/secrecy.mjs";
 
 const DAY_MS = 86_400_000;
 

@@ -5,8 +5,8 @@ import { percent } from "../../lib/counting/percent.mjs";
 import { perCent } from "../../ui/charts/words.mjs";
 import { locale, moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { votesIn } from "../next.mjs";
-import { duration } from "./mail.mjs";
+import { duration } from "../parts/mail.mjs";
+import { votesIn } from "../parts/next.mjs";
 
 /** @typedef {{label: string, value: string}} Figure */
 
@@ -26,7 +26,7 @@ function time({ status, opens_at: opens, closes_at: closes }) {
   return status === "open" && closes ? { label: t("dashboard.left"), value: timeUntil(closes) } : null;
 }
 
-/** @param {import("../desk.mjs").Desk} desk @param {import("./mail.mjs").Report} mail */
+/** @param {import("../desk.mjs").Desk} desk @param {import("../parts/mail.mjs").Report} mail */
 export function figures({ election, mails }, mail) {
   const turnout =
     election.status === "scheduled"

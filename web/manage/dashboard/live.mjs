@@ -11,21 +11,21 @@ import { oneAtATime } from "../../ui/live.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { lettersNote } from "../codes/notes.mjs";
-import { Component } from "../component.mjs";
-import { eventsOf } from "../events.mjs";
-import { electionActions, screenTitle } from "../frame.mjs";
-import { awaitsTicks, hasEverybodyVoted, isRunning } from "../next.mjs";
+import { Component } from "../parts/component.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { eventsOf } from "../parts/events.mjs";
+import { electionActions, screenTitle } from "../parts/frame.mjs";
+import { scheduleResultMail } from "../parts/invitations.mjs";
+import { Report } from "../parts/mail.mjs";
+import { awaitsTicks, hasEverybodyVoted, isRunning } from "../parts/next.mjs";
+import { mayDraft } from "../parts/stages.mjs";
+import { takesTurns } from "../parts/trustee-keys.mjs";
 import { heldCount, isCountHeld } from "../result/count-wait.mjs";
 import { lostKeys } from "../result/giving-up.mjs";
 import { Quorums } from "../roll/quorum.mjs";
-import { mayDraft } from "../stages.mjs";
-import { takesTurns } from "../trustee-keys.mjs";
-import { confirmStep } from "./confirmation.mjs";
 import { Corrections } from "./corrections.mjs";
 import { Deadline } from "./deadline.mjs";
 import { figures } from "./figures.mjs";
-import { scheduleResultMail } from "./invitations.mjs";
-import { Report } from "./mail.mjs";
 import { Reminders } from "./reminders.mjs";
 
 /** @typedef {import("#api").Schemas["ElectionView"]} Election */
@@ -211,7 +211,7 @@ export class Screen extends Component {
   #beforeTheStart() {
     const { desk } = this;
     if (desk.isObserver || desk.election.status !== "scheduled") return nothing;
-    /** @param {string} key @param {Omit<import("./confirmation.mjs").Step, "yes">} step */
+    /** @param {string} key @param {Omit<import("../parts/confirmation.mjs").Step, "yes">} step */
     const offer = (key, step) =>
       button(t(key), {
         onClick: () => confirmStep(desk, { yes: t(key), title: t(`${key}.title`), text: t(`${key}.text`), ...step }),

@@ -6,11 +6,11 @@ import { button } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { moment, parts, t } from "../../ui/i18n.mjs";
 import { copyText, html, nothing } from "../../ui/page.mjs";
-import { fromField, isSkipped, toField } from "../clock.mjs";
-import { Dialog } from "../dialog.mjs";
-import { Form } from "../form.mjs";
-import { isRunning } from "../next.mjs";
-import { confirmStep } from "./confirmation.mjs";
+import { fromField, isSkipped, toField } from "../parts/clock.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { Form } from "../parts/form.mjs";
+import { isRunning } from "../parts/next.mjs";
 
 const DAY_MS = 86_400_000;
 

@@ -6,14 +6,14 @@ import { canWithdraw } from "../../lib/counting/withdrawal.mjs";
 import { asWritten, button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
-import { Dialog } from "../dialog.mjs";
-import { submitting } from "../form.mjs";
-import { isRunning } from "../next.mjs";
-import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
+import { menu, radioButtons } from "../parts/choices.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { submitting } from "../parts/form.mjs";
+import { isRunning } from "../parts/next.mjs";
+import { readSecrecy, secrecyNotice } from "../parts/secrecy.mjs";
 import { readConcession } from "./concession.mjs";
-import { confirmStep } from "./confirmation.mjs";
 
 /**
  * @import { Schemas } from "#api"

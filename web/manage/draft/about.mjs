@@ -3,9 +3,9 @@
 import { button, field } from "../../ui/components.mjs";
 import { LANGUAGES, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { submitting } from "../form.mjs";
-import { NEW, readRoute } from "../route.mjs";
+import { Component } from "../parts/component.mjs";
+import { submitting } from "../parts/form.mjs";
+import { NEW, readRoute } from "../parts/route.mjs";
 import { deleting } from "./deleting.mjs";
 import { audienceWords, readReaders } from "./readers.mjs";
 

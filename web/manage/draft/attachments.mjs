@@ -6,7 +6,7 @@ import { attachmentList } from "../../ui/attachments.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Stopped } from "../codes/prompt.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 
 /**
  * @import { Desk } from "../desk.mjs"

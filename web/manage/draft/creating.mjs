@@ -2,7 +2,7 @@
 // Creates a new election exactly once, however often an answer is lost, the page is reloaded or a button is pressed.
 
 import { api, Refused } from "../../ui/api.mjs";
-import { bodyOf, changes } from "./draft.mjs";
+import { bodyOf, changes } from "../contests/draft.mjs";
 
 /**
  * @typedef {import("#api").Schemas["ElectionView"]} Election
@@ -14,7 +14,7 @@ export const newRequest = () => ({ key: crypto.randomUUID() });
 
 /**
  * Repeats the first request unchanged, and then amends the election with whatever was typed since. Throws Refused, NoAnswer.
- * @param {import("./draft.mjs").Draft & {request: Request}} draft As it is typed. @param {() => void} keep Stores it in the browser.
+ * @param {import("../contests/draft.mjs").Draft & {request: Request}} draft As it is typed. @param {() => void} keep Stores it in the browser.
  * @returns {Promise<Election>}
  */
 export async function createElection(draft, keep) {

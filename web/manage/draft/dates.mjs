@@ -5,11 +5,11 @@ import { button, field, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { menu, radioButtons } from "../choices.mjs";
-import { closesFarAway, fromField, inAWeek, isSkipped, toField, yearOf, zone, zoneNames } from "../clock.mjs";
-import { Component } from "../component.mjs";
-import { Forecast } from "../dashboard/mail.mjs";
-import { submitting } from "../form.mjs";
+import { menu, radioButtons } from "../parts/choices.mjs";
+import { closesFarAway, fromField, inAWeek, isSkipped, toField, yearOf, zone, zoneNames } from "../parts/clock.mjs";
+import { Component } from "../parts/component.mjs";
+import { submitting } from "../parts/form.mjs";
+import { Forecast } from "../parts/mail.mjs";
 import { textField } from "./about.mjs";
 
 /** @typedef {"opens_at" | "closes_at" | "counts_at"} TimeName */

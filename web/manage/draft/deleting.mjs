@@ -5,8 +5,8 @@ import { api } from "../../ui/api.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { address, NEW } from "../route.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { address, NEW } from "../parts/route.mjs";
 
 /**
  * @import { Desk } from "../desk.mjs"

@@ -4,7 +4,7 @@
 import { button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
+import { Component } from "../parts/component.mjs";
 import { readProxies } from "../roll/proxy-list.mjs";
 import { attachmentFields } from "./attachments.mjs";
 

@@ -6,14 +6,14 @@ import { api } from "../../ui/api.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { has, moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { bodyOf, changes, draftOf } from "./draft.mjs";
+import { bodyOf, changes, draftOf } from "../contests/draft.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 import { mergeDrafts } from "./merge.mjs";
 
 /**
  * @import { Schemas } from "#api"
  * @import { Refused } from "../../ui/api.mjs"
- * @import { Draft } from "./draft.mjs"
+ * @import { Draft } from "../contests/draft.mjs"
  */
 
 const ATTEMPTS = 5;

@@ -5,12 +5,12 @@ import { api } from "../../ui/api.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { inAWeek } from "../clock.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { Component } from "../component.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { missingPaperWait } from "../next.mjs";
-import { address } from "../route.mjs";
+import { inAWeek } from "../parts/clock.mjs";
+import { Component } from "../parts/component.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { missingPaperWait } from "../parts/next.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { address } from "../parts/route.mjs";
 import { keepFileWarnings } from "./file-warnings.mjs";
 import { jsonFault } from "./json-fault.mjs";
 

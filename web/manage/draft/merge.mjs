@@ -4,7 +4,7 @@
 import { traitsOf } from "../../lib/counting/traits.mjs";
 
 /**
- * @import { Draft } from "./draft.mjs"
+ * @import { Draft } from "../contests/draft.mjs"
  * @typedef {"mine" | "theirs"} Side
  * @typedef {object} Conflict Something that both have changed, each in another way.
  * @property {string} field A field of the draft or of a contest, or the list that an item is in.

@@ -2,7 +2,7 @@
 // Opens an election or a meeting's vote: with the organiser's signature where its voters have codes.
 
 import { act } from "../codes/acts.mjs";
-import { loadScheme } from "../scheme.mjs";
+import { loadScheme } from "../parts/scheme.mjs";
 
 /**
  * @import { Schemas } from "#api"

@@ -5,8 +5,8 @@ import { isForMembers } from "../../ui/api.mjs";
 import { parts, t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
 import { kindOf } from "../contests/contest.mjs";
-import { lacksCandidates, needsNoVote } from "../next.mjs";
-import { NEW } from "../route.mjs";
+import { lacksCandidates, needsNoVote } from "../parts/next.mjs";
+import { NEW } from "../parts/route.mjs";
 
 const FORMER_MEMBERS = "/help/guide/erasing#former-members";
 

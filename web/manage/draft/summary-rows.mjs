@@ -12,13 +12,13 @@ import { listSentences, majoritySentence, worded } from "../../ui/rules.mjs";
 import { hasLists, listsOf, typedContest } from "../contests/contest.mjs";
 import { questionOf } from "../contests/tidy.mjs";
 import { closing } from "../dashboard/figures.mjs";
-import { holdsTheOnlyKey, waitsForPapers } from "../next.mjs";
-import { keptList } from "./keep.mjs";
+import { keptList } from "../parts/keep.mjs";
+import { holdsTheOnlyKey, waitsForPapers } from "../parts/next.mjs";
 
 /**
  * @import { Contest } from "../contests/contest.mjs"
  * @import { Desk, Election } from "../desk.mjs"
- * @import { Step } from "../next.mjs"
+ * @import { Step } from "../parts/next.mjs"
  * @typedef {{screen?: string, label: string, text: unknown, action?: string}} Row One that cannot be changed has no
  *   `screen`. Its link says `action`, or else "Change".
  */

@@ -5,16 +5,16 @@ import { asWritten, button } from "../../ui/components.mjs";
 import { backLink, menuButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { lacksCandidates, missing, needsNoVote } from "../next.mjs";
-import { enrol } from "../review/sending.mjs";
+import { Component } from "../parts/component.mjs";
+import { forgetList, isCarried, keptList } from "../parts/keep.mjs";
+import { lacksCandidates, missing, needsNoVote } from "../parts/next.mjs";
+import { address, NEW } from "../parts/route.mjs";
+import { mayDraft } from "../parts/stages.mjs";
 import { UnsentList } from "../roll/unsent-list.mjs";
-import { address, NEW } from "../route.mjs";
-import { mayDraft } from "../stages.mjs";
 import { deletingItem } from "./deleting.mjs";
 import { fileWarnings } from "./file-warnings.mjs";
-import { forgetList, isCarried, keptList } from "./keep.mjs";
 import { readersRow, readReaders } from "./readers.mjs";
+import { enrol } from "./sending.mjs";
 import {
   changeLink,
   datesRow,

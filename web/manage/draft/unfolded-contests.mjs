@@ -5,9 +5,9 @@ import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Screen as ContestList } from "../contests/list.mjs";
-import { proposedTitle } from "../simple/starting-points.mjs";
+import { proposedTitle } from "../contests/starting-points.mjs";
+import { discardedVotesNotice } from "../dashboard/discarded-votes.mjs";
 import { textField } from "./about.mjs";
-import { discardedVotesNotice } from "./discarded-votes.mjs";
 
 export class UnfoldedContests extends ContestList {
   /** @override */

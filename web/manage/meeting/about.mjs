@@ -5,16 +5,16 @@ import { button, notice } from "../../ui/components.mjs";
 import { backLink, moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox, menu } from "../choices.mjs";
-import { fromField, isSkipped, toField } from "../clock.mjs";
-import { Stopped } from "../codes/prompt.mjs";
 import { typedAmount, typedShare } from "../contests/amounts.mjs";
+import { blank, bodyOf, changes } from "../contests/draft.mjs";
 import { audienceField, languageField, textField } from "../draft/about.mjs";
-import { blank, bodyOf, changes } from "../draft/draft.mjs";
 import { readReaders } from "../draft/readers.mjs";
-import { Form } from "../form.mjs";
-import { address } from "../route.mjs";
-import { moveToMeeting, typedAtStart } from "../simple/to-meeting.mjs";
+import { checkbox, menu } from "../parts/choices.mjs";
+import { fromField, isSkipped, toField } from "../parts/clock.mjs";
+import { Form } from "../parts/form.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { address } from "../parts/route.mjs";
+import { moveToMeeting, typedAtStart } from "./to-meeting.mjs";
 
 const DETAILS = ["place", "chair", "minute_taker"];
 /** These fields of a draft belong to each vote, and not to the meeting. */

@@ -9,13 +9,13 @@ import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { keyed } from "../../ui/keyed.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
-import { prompt } from "../codes/prompt.mjs";
 import { candidatesOf } from "../dashboard/withdrawals.mjs";
-import { Dialog } from "../dialog.mjs";
-import { Form } from "../form.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { Form } from "../parts/form.mjs";
+import { prompt } from "../parts/prompt.mjs";
 
 /** @import { Schemas } from "#api" */
 

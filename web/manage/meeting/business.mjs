@@ -3,9 +3,9 @@
 
 import { api } from "../../ui/api.mjs";
 import { annulment } from "../../ui/corrections.mjs";
-import { Component } from "../component.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
-import { isAllUnopposed } from "../next.mjs";
+import { Component } from "../parts/component.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
+import { isAllUnopposed } from "../parts/next.mjs";
 import { itemsOf } from "./items.mjs";
 import { hasCandidates, held } from "./votes.mjs";
 

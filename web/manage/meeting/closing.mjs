@@ -6,12 +6,12 @@ import { ask, asWritten, button, dialog, notice } from "../../ui/components.mjs"
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { awaitsNames, someOf } from "../codes/names.mjs";
-import { votesIn } from "../next.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
-import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
+import { awaitsNames, someOf } from "../parts/names.mjs";
+import { votesIn } from "../parts/next.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
+import { readSecrecy, secrecyNotice } from "../parts/secrecy.mjs";
+import { nameOf } from "../roll/member-list.mjs";
 import { proxyWarning } from "./focus/proxy-warnings.mjs";
-import { nameOf } from "./member-list.mjs";
 
 /** For ballots whose member has a credential. Nobody knows whose they are. @param {number} count */
 export const unfinishedNote = (count) =>

@@ -5,7 +5,7 @@ import { notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { forget, keep, kept } from "../draft/keep.mjs";
+import { forget, keep, kept } from "../parts/keep.mjs";
 import { unopened } from "./votes.mjs";
 
 /**

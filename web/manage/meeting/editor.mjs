@@ -6,14 +6,14 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
 import { newMotion, usualAnswers } from "../contests/contest.mjs";
 import { Screen as ContestList } from "../contests/list.mjs";
+import { titleOf } from "../contests/starting-points.mjs";
 import { tidyContest } from "../contests/tidy.mjs";
 import { Edit } from "../draft/edit.mjs";
-import { forget, keep, kept } from "../draft/keep.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { forget, keep, kept } from "../parts/keep.mjs";
 import { namingField } from "../questions/naming.mjs";
-import { titleOf } from "../simple/starting-points.mjs";
 import { isAboutMotions, ownNaming } from "./votes.mjs";
 
 /**

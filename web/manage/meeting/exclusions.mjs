@@ -8,14 +8,14 @@ import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { keyed } from "../../ui/keyed.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkboxes } from "../choices.mjs";
-import { awaitsNames } from "../codes/names.mjs";
-import { Component } from "../component.mjs";
-import { Dialog } from "../dialog.mjs";
-import { Form } from "../form.mjs";
+import { checkboxes } from "../parts/choices.mjs";
+import { Component } from "../parts/component.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { Form } from "../parts/form.mjs";
+import { awaitsNames } from "../parts/names.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
+import { MemberList, nameOf } from "../roll/member-list.mjs";
 import { byHolder, nameIn, readProxies } from "../roll/proxy-list.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
-import { MemberList, nameOf } from "./member-list.mjs";
 import { VoteQuorum } from "./vote-quorum.mjs";
 
 /**

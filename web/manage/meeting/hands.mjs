@@ -11,15 +11,15 @@ import { t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
-import { named, someOf } from "../codes/names.mjs";
-import { forget, keep, kept } from "../draft/keep.mjs";
 import { PaperForm } from "../paper/form.mjs";
 import { markName, memberName } from "../paper/summary.mjs";
 import { isAnsweredByTicks, isSingleChoice, optionsOf } from "../paper/typing.mjs";
 import { PaperVotes } from "../paper/votes.mjs";
-import { inOrder } from "../roll/roll-pages.mjs";
+import { forget, keep, kept } from "../parts/keep.mjs";
+import { named, someOf } from "../parts/names.mjs";
+import { inOrder } from "../parts/roll-pages.mjs";
+import { MemberList, nameOf } from "../roll/member-list.mjs";
 import { adoptHands, partOf, shareHand } from "./hand-notes.mjs";
-import { MemberList, nameOf } from "./member-list.mjs";
 import { comparisonView, readReports, sendingView } from "./teller-counts.mjs";
 
 /**

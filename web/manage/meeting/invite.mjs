@@ -3,9 +3,9 @@
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { Report } from "../dashboard/mail.mjs";
+import { Component } from "../parts/component.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { Report } from "../parts/mail.mjs";
 
 export class Screen extends Component {
   mail = new Report(this.desk);

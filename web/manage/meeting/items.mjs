@@ -5,7 +5,7 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { Form } from "../form.mjs";
+import { Form } from "../parts/form.mjs";
 
 /**
  * @import { Schemas } from "#api"

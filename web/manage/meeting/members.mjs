@@ -5,14 +5,14 @@ import { api } from "../../ui/api.mjs";
 import { asWritten, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { menu } from "../choices.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
-import { awaitsNames, openFirst } from "../codes/names.mjs";
+import { menu } from "../parts/choices.mjs";
+import { awaitsNames, openFirst } from "../parts/names.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
+import { address } from "../parts/route.mjs";
+import { MemberList, nameOf } from "../roll/member-list.mjs";
 import { nameIn, readProxies } from "../roll/proxy-list.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
-import { address } from "../route.mjs";
 import { rowButton } from "./controls.mjs";
-import { MemberList, nameOf } from "./member-list.mjs";
 import { SubstituteForm } from "./substitute.mjs";
 
 /**

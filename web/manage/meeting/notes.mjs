@@ -8,8 +8,8 @@ import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { keyed } from "../../ui/keyed.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Autosave } from "../autosave.mjs";
-import { Form } from "../form.mjs";
+import { Autosave } from "../parts/autosave.mjs";
+import { Form } from "../parts/form.mjs";
 import { itemsOf } from "./items.mjs";
 import { stateOf } from "./votes.mjs";
 

@@ -5,9 +5,9 @@ import { api, causeText } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
 import { has, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { address } from "../route.mjs";
-import { takesTurns } from "../trustee-keys.mjs";
+import { Component } from "../parts/component.mjs";
+import { address } from "../parts/route.mjs";
+import { takesTurns } from "../parts/trustee-keys.mjs";
 import { waiting } from "./votes.mjs";
 
 /** @import { Schemas } from "#api" */
@@ -35,7 +35,7 @@ export class Obstacles extends Component {
     return this.#hasOtherScheme(vote) ? this.#stray(vote) : this.#reason(obstacle, [vote.title]);
   }
 
-  /** For the rows of the summary. @returns {import("../next.mjs").Step[]} */
+  /** For the rows of the summary. @returns {import("../parts/next.mjs").Step[]} */
   steps() {
     const found = this.#found.filter(({ vote }) =>
       waiting(this.desk.meeting).some((/** @type {{id: string}} */ { id }) => id === vote),

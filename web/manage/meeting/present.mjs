@@ -4,10 +4,10 @@
 import { api } from "../../ui/api.mjs";
 import { saveFile } from "../../ui/files.mjs";
 import { locale, t } from "../../ui/i18n.mjs";
-import { awaitsNames } from "../codes/names.mjs";
-import { label, sheet } from "../result/sheet.mjs";
+import { awaitsNames } from "../parts/names.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
+import { label, sheet } from "../parts/sheet.mjs";
 import { nameIn } from "../roll/proxy-list.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
 
 /** @import { Schemas } from "#api" */
 

@@ -3,7 +3,7 @@
 
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { lacksNames } from "../codes/names.mjs";
+import { lacksNames } from "../parts/names.mjs";
 import { isAtCap, nameIn } from "../roll/proxy-list.mjs";
 
 /**

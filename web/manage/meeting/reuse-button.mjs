@@ -3,7 +3,7 @@
 
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { meetingScreens } from "./tabs.mjs";
+import { meetingScreens } from "../parts/tabs.mjs";
 
 /** For "More actions". @param {import("../desk.mjs").Desk} desk */
 export const reuseItem = (desk) =>

@@ -7,11 +7,11 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
 import { savedNote } from "../codes/notes.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { IN_TAB, keep } from "../draft/keep.mjs";
-import { Form } from "../form.mjs";
+import { Form } from "../parts/form.mjs";
+import { IN_TAB, keep } from "../parts/keep.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { nameOf } from "../roll/member-list.mjs";
 import { linesOf } from "../roll/roll-sending.mjs";
-import { nameOf } from "./member-list.mjs";
 
 /** @typedef {import("#api").Schemas["VoterView"]} Voter */
 

@@ -7,12 +7,13 @@ import { menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { amount } from "../../ui/rules.mjs";
-import { Component } from "../component.mjs";
-import { Report } from "../dashboard/mail.mjs";
 import { deletingItem } from "../draft/deleting.mjs";
-import { keptList } from "../draft/keep.mjs";
 import { readersRow, readReaders } from "../draft/readers.mjs";
 import { documentsRow, secrecyRow, summaryRows, votersRow } from "../draft/summary-rows.mjs";
+import { Component } from "../parts/component.mjs";
+import { keptList } from "../parts/keep.mjs";
+import { Report } from "../parts/mail.mjs";
+import { meetingScreens } from "../parts/tabs.mjs";
 import { readProxies } from "../roll/proxy-list.mjs";
 import { copyTasks, copyTasksView } from "./copy-tasks.mjs";
 import { unsavedVote } from "./editor.mjs";
@@ -20,14 +21,13 @@ import { itemsOf } from "./items.mjs";
 import { Obstacles } from "./obstacles.mjs";
 import { proxiesRow } from "./proxies-row.mjs";
 import { reuseButton, reuseItem } from "./reuse-button.mjs";
-import { meetingScreens } from "./tabs.mjs";
 import { unfinishedCopyNotes } from "./unfinished-copies.mjs";
 import { seatsAndMethod } from "./votes.mjs";
 
 /**
  * @import { Schemas } from "#api"
  * @import { Row } from "../draft/summary-rows.mjs"
- * @import { Step } from "../next.mjs"
+ * @import { Step } from "../parts/next.mjs"
  */
 
 export class Screen extends Component {

@@ -5,10 +5,10 @@ import { api } from "../../ui/api.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { Dialog } from "../dialog.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
-import { Form } from "../form.mjs";
+import { Component } from "../parts/component.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
 import { rowButton } from "./controls.mjs";
 
 /** @typedef {import("#api").Schemas["PersonView"]} Teller */

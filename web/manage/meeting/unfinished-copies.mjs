@@ -4,8 +4,8 @@
 import { asWritten, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { keep, kept } from "../draft/keep.mjs";
-import { address } from "../route.mjs";
+import { keep, kept } from "../parts/keep.mjs";
+import { address } from "../parts/route.mjs";
 
 /**
  * @typedef {object} UnfinishedCopy

@@ -5,7 +5,7 @@ import { api } from "../../ui/api.mjs";
 import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
+import { Component } from "../parts/component.mjs";
 
 export class VoteQuorum extends Component {
   /** @type {{vote: string, presence: import("#api").Schemas["Presence"]} | null} */

@@ -11,9 +11,9 @@ import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { answersTo, conditions } from "../../ui/rules.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
-import { isAllUnopposed } from "../next.mjs";
+import { isAllUnopposed } from "../parts/next.mjs";
+import { address } from "../parts/route.mjs";
 import { onlyFor } from "../questions/groups.mjs";
-import { address } from "../route.mjs";
 
 export const unopened = ({ votes }) => votes.filter(({ status }) => ["draft", "frozen"].includes(status));
 

@@ -8,8 +8,8 @@ import { currentLanguage, t } from "../../ui/i18n.mjs";
 import { oneAtATime } from "../../ui/live.mjs";
 import { listedName } from "../../ui/named-votes.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { awaitsNames, membersOf } from "../codes/names.mjs";
-import { Stopped } from "../codes/prompt.mjs";
+import { awaitsNames, membersOf } from "../parts/names.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 import { onPaper } from "./paper.mjs";
 import { RemarksForm } from "./remarks.mjs";
 
@@ -30,7 +30,7 @@ export class Minutes {
   /** Whether to list who was at a meeting. Null leaves that to the node. @type {boolean | null} */
   attendance = null;
 
-  /** @param {import("../desk.mjs").Desk} desk @param {import("../autosave.mjs").Autosave[]} notes Those of a meeting. */
+  /** @param {import("../desk.mjs").Desk} desk @param {import("../parts/autosave.mjs").Autosave[]} notes Those of a meeting. */
   constructor(desk, ...notes) {
     this.desk = desk;
     this.remarks = new RemarksForm(desk);

@@ -7,9 +7,9 @@ import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { keyed } from "../../ui/keyed.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Autosave } from "../autosave.mjs";
-import { checkbox } from "../choices.mjs";
-import { Dialog } from "../dialog.mjs";
+import { Autosave } from "../parts/autosave.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { Dialog } from "../parts/dialog.mjs";
 
 /**
  * @import { Schemas } from "#api"

@@ -4,12 +4,12 @@
 import { api } from "../../ui/api.mjs";
 import { plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { radios } from "../choices.mjs";
-import { endOfNominations, fromField, isSkipped, toField, zone } from "../clock.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { wasInvited } from "../dashboard/invitations.mjs";
-import { MailPreview } from "../dashboard/mail-preview.mjs";
-import { Form } from "../form.mjs";
+import { radios } from "../parts/choices.mjs";
+import { endOfNominations, fromField, isSkipped, toField, zone } from "../parts/clock.mjs";
+import { Form } from "../parts/form.mjs";
+import { wasInvited } from "../parts/invitations.mjs";
+import { MailPreview } from "../parts/mail-preview.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 
 /** @param {import("../desk.mjs").Desk} desk @param {import("./screen.mjs").List | null} list */
 export function callForm(desk, list) {

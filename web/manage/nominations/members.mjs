@@ -3,7 +3,7 @@
 
 import { called } from "../../lists/naming.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { Stopped } from "../codes/prompt.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 
 /** @param {unknown} name @param {string} field */
 const unknownMember = (name, field) => new Stopped(t("nominations.paper.unknown", { name: String(name) }), field);

@@ -4,9 +4,9 @@
 import { api } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { radios } from "../choices.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { Form } from "../form.mjs";
+import { radios } from "../parts/choices.mjs";
+import { Form } from "../parts/form.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 import { doubleCandidates } from "./overview.mjs";
 
 /** @type {import("./screen.mjs").Opener} */

@@ -5,8 +5,8 @@ import { limitsOf, profileFields, profileOf } from "../../nominate/profile.mjs";
 import { api } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { Form } from "../form.mjs";
+import { Form } from "../parts/form.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 import { memberKeys, refusalAt } from "./members.mjs";
 
 /** @param {import("../desk.mjs").Desk} desk @param {import("./screen.mjs").List} list @param {string} [id] Of the one to correct. */

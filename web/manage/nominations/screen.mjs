@@ -7,14 +7,14 @@ import { linkButton, menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { copyText, html, nothing } from "../../ui/page.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { Component } from "../component.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { screenTitle } from "../frame.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
-import { lacksCandidates, needsNoVote } from "../next.mjs";
+import { Component } from "../parts/component.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { screenTitle } from "../parts/frame.mjs";
+import { lacksCandidates, needsNoVote } from "../parts/next.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { address } from "../parts/route.mjs";
 import { WithoutVote } from "../result/without-vote.mjs";
-import { address } from "../route.mjs";
 import { callForm, mailForm } from "./call-form.mjs";
 import { departuresNotice } from "./departures.mjs";
 import { oneOfficeForm } from "./one-office-form.mjs";
@@ -27,7 +27,7 @@ import { verdictForm } from "./verdict-form.mjs";
  * `Opener`.
  * @typedef {import("#api").Schemas["NominationList"]} List
  * @typedef {{label: string, opens?: Opener, run?: () => Promise<unknown>, done?: string, isSecondary?: boolean}} Action
- * @typedef {{title: string, form: import("../form.mjs").Form<any>, view: () => unknown, actions: Action[]}} Step
+ * @typedef {{title: string, form: import("../parts/form.mjs").Form<any>, view: () => unknown, actions: Action[]}} Step
  * @typedef {(desk: import("../desk.mjs").Desk, list: List) => Step | null | Promise<Step | null>} Opener
  */
 

@@ -8,8 +8,8 @@ import { asWritten, button, choice, field } from "../../ui/components.mjs";
 import { linkButton, moreFields } from "../../ui/controls.mjs";
 import { plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { forget, keep, kept } from "../draft/keep.mjs";
-import { submitting } from "../form.mjs";
+import { submitting } from "../parts/form.mjs";
+import { forget, keep, kept } from "../parts/keep.mjs";
 import { ballotLine, markName, memberName, pileName, unmarkedName } from "./summary.mjs";
 import * as typing from "./typing.mjs";
 

@@ -9,8 +9,8 @@ import { weightClassesOf } from "../../schemes/definitions.mjs";
 import { api, shortForm } from "../../ui/api.mjs";
 import { worded } from "../../ui/rules.mjs";
 import { act } from "../codes/acts.mjs";
-import { named } from "../codes/names.mjs";
-import { inOrder } from "../roll/roll-pages.mjs";
+import { named } from "../parts/names.mjs";
+import { inOrder } from "../parts/roll-pages.mjs";
 
 /** @import { Schemas } from "#api" */
 

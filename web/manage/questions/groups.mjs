@@ -4,7 +4,7 @@ import { canPassOutvoted } from "../../lib/counting/conditions.mjs";
 import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { address } from "../route.mjs";
+import { address } from "../parts/route.mjs";
 
 /** Stands above a question that is not for everybody. */
 export const onlyFor = ({ groups }) =>

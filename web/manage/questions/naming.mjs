@@ -7,8 +7,8 @@ import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { listedName, namedBallots, namedHeading, readNamedVotes } from "../../ui/named-votes.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
-import { lacksNames, membersOf, openFirst } from "../codes/names.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { lacksNames, membersOf, openFirst } from "../parts/names.mjs";
 
 /**
  * @import { NamedVote, NameOf } from "../../ui/named-votes.mjs"

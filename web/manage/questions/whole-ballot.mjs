@@ -5,7 +5,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { prose } from "../../ui/text.mjs";
 import { namedNotice } from "../../vote/marking.mjs";
-import { Component } from "../component.mjs";
+import { Component } from "../parts/component.mjs";
 import { Example } from "./example.mjs";
 
 export class WholeBallot extends Component {

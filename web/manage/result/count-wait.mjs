@@ -5,8 +5,8 @@ import { button, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
 
 /** @import { Desk } from "../desk.mjs" */
 

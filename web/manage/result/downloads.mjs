@@ -11,8 +11,8 @@ import { asWritten, button } from "../../ui/components.mjs";
 import { saveFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { Dialog } from "../dialog.mjs";
+import { Component } from "../parts/component.mjs";
+import { Dialog } from "../parts/dialog.mjs";
 import { resultSheet } from "./files.mjs";
 
 /** @typedef {import("#api").Schemas["ResultsView"]} Results */

@@ -12,7 +12,7 @@ import { storiesOf } from "../../ui/charts/card.mjs";
 import { idle } from "../../ui/charts/story.mjs";
 import { textOf } from "../../ui/charts/wording.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { sheet } from "./sheet.mjs";
+import { sheet } from "../parts/sheet.mjs";
 
 const COLUMNS = [
   "question",

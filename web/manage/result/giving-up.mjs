@@ -6,10 +6,10 @@ import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { destroyNote } from "../codes/notes.mjs";
-import { Component } from "../component.mjs";
-import { Dialog } from "../dialog.mjs";
-import { Form } from "../form.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
+import { Component } from "../parts/component.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { Form } from "../parts/form.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
 
 /** Who has lost a key, and what follows from that. @param {import("#api").Schemas["ElectionView"]} election */
 export function lostKeys({ trustees, countable, status }) {

@@ -4,9 +4,9 @@
 import { t } from "../../ui/i18n.mjs";
 import { keyAdvice, readKeyNeed } from "../../ui/key-advice.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
-import { address } from "../route.mjs";
-import { loadOwnKey } from "../scheme.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
+import { address } from "../parts/route.mjs";
+import { loadOwnKey } from "../parts/scheme.mjs";
 
 /** Returns its view. Without an answer there is no advice, since a guess could cost a vote. @param {import("../desk.mjs").Desk} desk */
 export async function readKeyAdvice({ election, meeting, page, isObserver }) {

@@ -7,8 +7,8 @@ import { linkButton } from "../../ui/controls.mjs";
 import { parts, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { tidyText } from "../../ui/tidy.mjs";
-import { checkboxes, menu } from "../choices.mjs";
-import { Form } from "../form.mjs";
+import { checkboxes, menu } from "../parts/choices.mjs";
+import { Form } from "../parts/form.mjs";
 import { beginWithdrawal } from "./rulings.mjs";
 
 /**

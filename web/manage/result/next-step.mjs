@@ -4,8 +4,8 @@
 import { asWritten, button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { draftFrom } from "../draft/copy.mjs";
-import { mayDraft } from "../stages.mjs";
+import { mayDraft } from "../parts/stages.mjs";
+import { draftFrom } from "./copy.mjs";
 import {
   hasSeveral,
   nextRoundNumber,

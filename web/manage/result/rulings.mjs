@@ -11,10 +11,10 @@ import { asWritten, button, field, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox, checkboxes, menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
-import { Dialog } from "../dialog.mjs";
-import { Form, submitting } from "../form.mjs";
+import { checkbox, checkboxes, menu, radioButtons } from "../parts/choices.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { Form, submitting } from "../parts/form.mjs";
 
 /**
  * @import { Schemas } from "#api"

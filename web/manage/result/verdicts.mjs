@@ -11,7 +11,7 @@ import { allFigures, ballotNotices, roundsOf, storiesOf } from "../../ui/charts.
 import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
+import { Component } from "../parts/component.mjs";
 
 /**
  * @import { Statement } from "../../lib/statements/model.mjs"

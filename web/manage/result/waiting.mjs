@@ -5,9 +5,9 @@ import { notice, progress } from "../../ui/components.mjs";
 import { annulment, replacementLabel } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { awaitsTicks } from "../next.mjs";
-import { address } from "../route.mjs";
-import { takesTurns } from "../trustee-keys.mjs";
+import { awaitsTicks } from "../parts/next.mjs";
+import { address } from "../parts/route.mjs";
+import { takesTurns } from "../parts/trustee-keys.mjs";
 import { heldCount, isCountHeld } from "./count-wait.mjs";
 
 /** @param {import("../desk.mjs").Desk} desk */

@@ -6,7 +6,7 @@ import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
-import { isAllUnopposed } from "../next.mjs";
+import { isAllUnopposed } from "../parts/next.mjs";
 import { Rulings } from "./rulings.mjs";
 
 /**

@@ -7,15 +7,15 @@ import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { Component } from "../component.mjs";
-import { correctionBody } from "../draft/draft.mjs";
-import { Form } from "../form.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
-import { address } from "../route.mjs";
+import { correctionBody } from "../contests/draft.mjs";
+import { openAndInvite } from "../draft/sending.mjs";
+import { Component } from "../parts/component.mjs";
+import { Form } from "../parts/form.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
+import { address } from "../parts/route.mjs";
 import { OwnKey } from "../simple/own-key.mjs";
-import { openAndInvite } from "./sending.mjs";
 
 /** A long roll takes a while to copy and to open. */
 const PATIENCE_MS = 600_000;
@@ -39,7 +39,7 @@ export class Correcting extends Component {
     if (holdsTheOnlyKey(election) && election.way === "mail" && !election.first_round) await this.ownKey.require();
   }
 
-  /** @returns {import("../next.mjs").Step[]} */
+  /** @returns {import("../parts/next.mjs").Step[]} */
   get faults() {
     const isLate = Date.parse(this.desk.draft.closes_at ?? "") <= Date.now();
     return isLate ? [{ screen: "dates", key: "next.dates" }] : [];

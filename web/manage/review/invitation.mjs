@@ -3,9 +3,9 @@
 
 import { api } from "../../ui/api.mjs";
 import { nothing } from "../../ui/page.mjs";
-import { letterView, MailPreview } from "../dashboard/mail-preview.mjs";
-import { bodyOf } from "../draft/draft.mjs";
-import { NEW } from "../route.mjs";
+import { bodyOf } from "../contests/draft.mjs";
+import { letterView, MailPreview } from "../parts/mail-preview.mjs";
+import { NEW } from "../parts/route.mjs";
 
 const TYPING_MS = 300;
 

@@ -3,9 +3,9 @@
 
 import { api } from "../../ui/api.mjs";
 import { nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
 import { unelectableNotice } from "../contests/unelectable.mjs";
 import { Edit } from "../draft/edit.mjs";
+import { Component } from "../parts/component.mjs";
 import { nearMatchQuestion, nomineeNotices, openNearMatch, ruleEffects } from "./rule-effects.mjs";
 
 /** @import { Election } from "../desk.mjs" */

@@ -7,20 +7,20 @@ import { api, shortForm } from "../../ui/api.mjs";
 import { asWritten, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, replaceHash } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
-import { Component } from "../component.mjs";
-import { wasInvited } from "../dashboard/invitations.mjs";
-import { Forecast } from "../dashboard/mail.mjs";
-import { forgetList, hasBegunSending, noteSending } from "../draft/keep.mjs";
 import { prepareOpening } from "../draft/opening.mjs";
+import { enrol, openAndInvite, shownRollVersion } from "../draft/sending.mjs";
 import { laterOpening } from "../draft/summary-rows.mjs";
-import { holdsTheOnlyKey, missing, trusteesWithoutKey } from "../next.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { Component } from "../parts/component.mjs";
+import { wasInvited } from "../parts/invitations.mjs";
+import { forgetList, hasBegunSending, noteSending } from "../parts/keep.mjs";
+import { Forecast } from "../parts/mail.mjs";
+import { holdsTheOnlyKey, missing, trusteesWithoutKey } from "../parts/next.mjs";
+import { address, NEW } from "../parts/route.mjs";
 import { isAboutVoters } from "../roll/roll-sending.mjs";
 import { leftOutSentences } from "../roll/table/words.mjs";
 import { UnsentList } from "../roll/unsent-list.mjs";
-import { address, NEW } from "../route.mjs";
 import { OwnKey } from "../simple/own-key.mjs";
-import { enrol, openAndInvite, shownRollVersion } from "./sending.mjs";
 
 const MAX_LISTED = 500;
 const KEY_MAKING = ["enrol", "deal", "confirm"];
@@ -76,7 +76,7 @@ export class Opening extends Component {
     return this.#list ? this.#list.voters.length : this.desk.election.roll_size;
   }
 
-  /** @returns {import("../next.mjs").Step[]} */
+  /** @returns {import("../parts/next.mjs").Step[]} */
   get faults() {
     const { election, trusteeKeys, isUnsaved } = this.desk;
     if (election.id === NEW) return [];

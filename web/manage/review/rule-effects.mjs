@@ -5,8 +5,8 @@ import { asWritten, button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { isNamedIn, sameKey, spellingsOf } from "../contests/people.mjs";
-import { keep, kept } from "../draft/keep.mjs";
-import { address } from "../route.mjs";
+import { keep, kept } from "../parts/keep.mjs";
+import { address } from "../parts/route.mjs";
 import { candidatesWith, spellAlike, tellApart } from "./near-matches.mjs";
 
 /**

@@ -6,10 +6,10 @@ import { button } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
 import { changeLink } from "../draft/summary-rows.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
-import { NEW } from "../route.mjs";
+import { Component } from "../parts/component.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
+import { NEW } from "../parts/route.mjs";
 
 /** @typedef {import("./opening.mjs").Opening | import("./correcting.mjs").Correcting} Sending */
 

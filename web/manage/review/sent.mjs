@@ -4,11 +4,11 @@
 import { progress } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { Report } from "../dashboard/mail.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
-import { address } from "../route.mjs";
-import { mayDraft } from "../stages.mjs";
+import { Component } from "../parts/component.mjs";
+import { Report } from "../parts/mail.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
+import { address } from "../parts/route.mjs";
+import { mayDraft } from "../parts/stages.mjs";
 
 export class Screen extends Component {
   isAlone = true;

@@ -9,12 +9,12 @@ import { formDialog, linkButton, openDialog } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Work } from "../../ui/work.mjs";
-import { Component } from "../component.mjs";
-import { bodyOf } from "../draft/draft.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
-import { Form } from "../form.mjs";
+import { bodyOf } from "../contests/draft.mjs";
+import { Component } from "../parts/component.mjs";
+import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
+import { address } from "../parts/route.mjs";
 import { WholeBallot } from "../questions/whole-ballot.mjs";
-import { address } from "../route.mjs";
 
 /** @typedef {import("#api").Schemas["Question"]} Question */
 

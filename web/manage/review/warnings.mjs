@@ -8,10 +8,10 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { MissingCodes } from "../codes/missing.mjs";
 import { aboutLetters } from "../codes/notes.mjs";
-import { Component } from "../component.mjs";
-import { hasBegunSending, keptFile, keptList } from "../draft/keep.mjs";
-import { holdsTheOnlyKey, trusteesWithoutKey } from "../next.mjs";
 import { departuresNotice } from "../nominations/departures.mjs";
+import { Component } from "../parts/component.mjs";
+import { hasBegunSending, keptFile, keptList } from "../parts/keep.mjs";
+import { holdsTheOnlyKey, trusteesWithoutKey } from "../parts/next.mjs";
 import { WeightClasses } from "../roll/weight-classes.mjs";
 import { restoreWarning } from "./after-restore.mjs";
 

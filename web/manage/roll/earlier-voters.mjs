@@ -1,7 +1,7 @@
 // @ts-check
 // The voters of an earlier election or meeting, as a list that the simple form can show and the organiser can edit.
 
-import { wholeRoll } from "./roll-pages.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 
 /** @import { Schemas } from "#api" */
 

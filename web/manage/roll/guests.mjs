@@ -7,13 +7,13 @@ import { asWritten, button } from "../../ui/components.mjs";
 import { closeDialog, formDialog, linkButton, openDialog } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { awaitsNames } from "../codes/names.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { Component } from "../component.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
-import { Form } from "../form.mjs";
+import { Component } from "../parts/component.mjs";
+import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
+import { awaitsNames } from "../parts/names.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 import { nameIn } from "./proxy-list.mjs";
-import { wholeRoll } from "./roll-pages.mjs";
 
 /**
  * @typedef {import("../desk.mjs").Desk} Desk

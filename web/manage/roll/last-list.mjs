@@ -4,8 +4,8 @@
 import { api, shortForm } from "../../ui/api.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { Component } from "../component.mjs";
-import { countCopiedVoters } from "../draft/copied-voters.mjs";
+import { Component } from "../parts/component.mjs";
+import { countCopiedVoters } from "./copied-voters.mjs";
 import { asList, canListVoters, votersOf } from "./earlier-voters.mjs";
 
 /** @typedef {import("#api").Schemas["ElectionView"]} Election */

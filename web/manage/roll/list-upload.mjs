@@ -4,8 +4,8 @@
 import { button, notice, progress } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { isCarried } from "../draft/keep.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { isCarried } from "../parts/keep.mjs";
 import { LastList } from "./last-list.mjs";
 import { ListField } from "./list-field.mjs";
 import { RollComparison } from "./roll-comparison.mjs";

@@ -6,15 +6,15 @@ import { asWritten, button, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { radioButtons } from "../choices.mjs";
-import { awaitsNames } from "../codes/names.mjs";
-import { Dialog } from "../dialog.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
-import { Form } from "../form.mjs";
-import { MemberList, nameOf } from "../meeting/member-list.mjs";
+import { radioButtons } from "../parts/choices.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
+import { awaitsNames } from "../parts/names.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
+import { MemberList, nameOf } from "./member-list.mjs";
 import { CAP_REFUSALS, saveCap, typedCap } from "./proxy-cap.mjs";
 import { heldBy, isAtCap, nameIn } from "./proxy-list.mjs";
-import { wholeRoll } from "./roll-pages.mjs";
 
 /**
  * @import { Schemas } from "#api"

@@ -4,7 +4,7 @@
 import { DirectionsForm, loadItems } from "../../meeting/directions-form.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { Stopped } from "../codes/prompt.mjs";
+import { Stopped } from "../parts/prompt.mjs";
 import { instructHolder } from "./proxy-instructions.mjs";
 
 /** @import { Schemas } from "#api" */

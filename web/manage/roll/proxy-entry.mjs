@@ -8,15 +8,15 @@ import { button, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { awaitsNames, named } from "../codes/names.mjs";
-import { prompt } from "../codes/prompt.mjs";
-import { Dialog } from "../dialog.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
-import { Form } from "../form.mjs";
+import { Dialog } from "../parts/dialog.mjs";
+import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
+import { awaitsNames, named } from "../parts/names.mjs";
+import { prompt } from "../parts/prompt.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 import { onlyMatch } from "./guests.mjs";
 import { instructHolder } from "./proxy-instructions.mjs";
 import { nameIn, signedQuery } from "./proxy-list.mjs";
-import { wholeRoll } from "./roll-pages.mjs";
 
 /**
  * @import { Schemas } from "#api"

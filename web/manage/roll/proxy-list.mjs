@@ -4,7 +4,7 @@ import { base64url, unbase64url } from "../../lib/format/bytes.mjs";
 import { labelOf } from "../../lists/members.mjs";
 import { api } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { membersOf } from "../codes/names.mjs";
+import { membersOf } from "../parts/names.mjs";
 
 /**
  * @typedef {import("#api").Schemas["CommitteeProxyList"]} ProxyList

@@ -9,10 +9,10 @@ import { asWritten, button, choice, notice, progress } from "../../ui/components
 import { linkButton } from "../../ui/controls.mjs";
 import { locale, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { menu, radioButtons } from "../choices.mjs";
-import { lacksNames, someOf } from "../codes/names.mjs";
+import { menu, radioButtons } from "../parts/choices.mjs";
+import { lacksNames, someOf } from "../parts/names.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 import { readProxies } from "./proxy-list.mjs";
-import { wholeRoll } from "./roll-pages.mjs";
 import { rollVersion } from "./roll-sending.mjs";
 
 /**

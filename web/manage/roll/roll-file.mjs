@@ -3,10 +3,10 @@
 
 import { saveFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { awaitsNames } from "../codes/names.mjs";
-import { label, sheet } from "../result/sheet.mjs";
+import { awaitsNames } from "../parts/names.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
+import { label, sheet } from "../parts/sheet.mjs";
 import { isMember, writtenWeight } from "./earlier-voters.mjs";
-import { wholeRoll } from "./roll-pages.mjs";
 
 /**
  * The same rows as `ballot organiser voters --csv` has, in the reader's language. A meeting's list has only its

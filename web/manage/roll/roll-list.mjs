@@ -6,10 +6,10 @@ import { asWritten, field } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { lacksNames, openFirst } from "../codes/names.mjs";
-import { readRoute } from "../route.mjs";
-import { eraseLink, whoErases } from "../tidying/erase-link.mjs";
-import { inOrder, rollPage } from "./roll-pages.mjs";
+import { lacksNames, openFirst } from "../parts/names.mjs";
+import { inOrder, rollPage } from "../parts/roll-pages.mjs";
+import { readRoute } from "../parts/route.mjs";
+import { eraseLink, whoErases } from "./erase-link.mjs";
 
 /** @typedef {import("#api").Schemas["VoterView"]} Voter */
 

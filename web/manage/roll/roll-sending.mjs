@@ -6,8 +6,9 @@ import { api } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { act } from "../codes/acts.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { inviteTheRest, wasInvited } from "../dashboard/invitations.mjs";
+import { inviteTheRest, wasInvited } from "../parts/invitations.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { PIECE, pieces } from "../parts/roll-pages.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -22,7 +23,6 @@ import { inviteTheRest, wasInvited } from "../dashboard/invitations.mjs";
  *   roll with which the list was compared. Without it, the roll must be empty.
  */
 
-const PIECE = 500;
 const ABOUT_VOTERS = [
   "AlreadyOnRoll",
   "MayBeOnRoll",
@@ -52,10 +52,6 @@ export const nothingSent = (count) => ({
 
 /** Read it before the voters, so that none of them is older. @param {Desk} desk @returns {Promise<number>} */
 export const rollVersion = async (desk) => (await api.get(`${desk.path}/roll?limit=1`)).version;
-
-/** @template T @param {T[]} items */
-export const pieces = (items) =>
-  Array.from({ length: Math.ceil(items.length / PIECE) }, (_, at) => items.slice(at * PIECE, (at + 1) * PIECE));
 
 /**
  * Adds all these members, or throws Stopped, Refused or NoAnswer. Only a code file may pass over those whom it has on

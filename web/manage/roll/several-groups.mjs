@@ -5,8 +5,8 @@ import { isFor } from "../../lib/counting/conditions.mjs";
 import { asWritten, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { someOf } from "../codes/names.mjs";
-import { wholeRoll } from "./roll-pages.mjs";
+import { someOf } from "../parts/names.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 
 /** A warning that names such questions and members. @param {import("../desk.mjs").Desk} desk @param {string[]} groups Those of the roll. */
 export async function readDoubleVotes(desk, groups) {

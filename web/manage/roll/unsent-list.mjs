@@ -9,7 +9,7 @@ import { readGrid } from "../../lists/checking/grid.mjs";
 import { withUse } from "../../lists/checking/uses.mjs";
 import { Unclear } from "../../lists/sheet.mjs";
 import { sourceOf } from "../../lists/source.mjs";
-import { keepList, keptFile, keptList } from "../draft/keep.mjs";
+import { keepList, keptFile, keptList } from "../parts/keep.mjs";
 
 /**
  * @import { CheckedList, Choices } from "../../lists/checking/check.mjs"

@@ -9,14 +9,14 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { locale, plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
-import { lacksNames } from "../codes/names.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
-import { IN_TAB } from "../draft/keep.mjs";
-import { Form } from "../form.mjs";
-import { wholeRoll } from "./roll-pages.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
+import { lacksNames } from "../parts/names.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 import { addVoters, areInvited, correctVoters, linesOf, nothingSent, rollVersion } from "./roll-sending.mjs";
 
 /**

@@ -4,10 +4,10 @@ import { api } from "../../ui/api.mjs";
 import { notice, progress } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
+import { Component } from "../parts/component.mjs";
+import { secrecyNotice } from "../parts/secrecy.mjs";
 import { outvotedWarning } from "../questions/groups.mjs";
 import { namingSuggestion } from "../questions/naming.mjs";
-import { secrecyNotice } from "../secrecy.mjs";
 
 /** The opening itself waits for so few keys. */
 const FEW_KEYS = 5;
@@ -39,7 +39,7 @@ export class WeightClasses extends Component {
     return this.#shown.keys_wanted - this.#shown.keys_ready > FEW_KEYS;
   }
 
-  /** What keeps the election from being opened. @returns {import("../next.mjs").Step[]} */
+  /** What keeps the election from being opened. @returns {import("../parts/next.mjs").Step[]} */
   get faults() {
     const { unknown_groups: unknown } = this.#shown;
     return unknown.length

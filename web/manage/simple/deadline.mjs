@@ -4,8 +4,8 @@
 import { field, notice } from "../../ui/components.mjs";
 import { locale, moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { closesFarAway, fromField, inAWeek, isSkipped, toField, yearOf } from "../clock.mjs";
-import { Component } from "../component.mjs";
+import { closesFarAway, fromField, inAWeek, isSkipped, toField, yearOf } from "../parts/clock.mjs";
+import { Component } from "../parts/component.mjs";
 
 /** The next seven days, at the hour that a new election proposes. */
 function comingWeek() {

@@ -3,13 +3,13 @@
 
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { menu } from "../choices.mjs";
 import { USUAL_SHARES } from "../contests/amounts.mjs";
 import { candidateTable } from "../contests/candidates.mjs";
 import { facesYesOrNo } from "../contests/checks.mjs";
 import { byMethod, hasLists, kindOf, usualMethods } from "../contests/contest.mjs";
 import { nominationsField, seatsField, votesField } from "../contests/parts.mjs";
 import { tieSentence } from "../contests/ties.mjs";
+import { menu } from "../parts/choices.mjs";
 
 /** @import { ContestForm } from "../contests/form.mjs" */
 

@@ -10,15 +10,15 @@ import { facesYesOrNo, firstFault } from "../contests/checks.mjs";
 import { hasLists, isBegun, MOST_CONTESTS, newElection, newMotion, seatsOf, subjectOf } from "../contests/contest.mjs";
 import { ContestForm } from "../contests/form.mjs";
 import { textField } from "../contests/parts.mjs";
+import { proposedTitle, startFrom, startingPointOf } from "../contests/starting-points.mjs";
 import { deleting } from "../draft/deleting.mjs";
-import { submitting } from "../form.mjs";
+import { submitting } from "../parts/form.mjs";
+import { MEETING_FROM_START } from "../parts/route.mjs";
 import { LastList } from "../roll/last-list.mjs";
 import { ListField } from "../roll/list-field.mjs";
-import { MEETING_FROM_START } from "../route.mjs";
 import { Deadline } from "./deadline.mjs";
 import { majorityField, optionFields } from "./fields.mjs";
 import { obstacleIn } from "./obstacle.mjs";
-import { proposedTitle, startFrom, startingPointOf } from "./starting-points.mjs";
 
 /** @import { Contest } from "../contests/contest.mjs" */
 
@@ -62,7 +62,7 @@ export class Screen {
       this.#fields.lists = (await import("./party-lists.mjs")).partyListFields;
   }
 
-  /** @param {import("./starting-points.mjs").StartingPoint} point */
+  /** @param {import("../contests/starting-points.mjs").StartingPoint} point */
   async #startFrom(point) {
     const { desk } = this;
     this.#change(() => Object.assign(desk.draft, startFrom(desk.draft, point)));
@@ -116,7 +116,7 @@ export class Screen {
 
   #startingPoints() {
     const { draft } = this.desk;
-    /** @param {import("./starting-points.mjs").StartingPoint} point */
+    /** @param {import("../contests/starting-points.mjs").StartingPoint} point */
     const tile = (point) => html`<label class="tile">
       <input type="radio" name="start" value=${point} .checked=${startingPointOf(draft) === point}
         @change=${() => this.#startFrom(point)} />

@@ -6,10 +6,10 @@ import { api } from "../../ui/api.mjs";
 import { choice, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Stopped } from "../codes/prompt.mjs";
-import { Component } from "../component.mjs";
-import { NewPassphrase } from "../passphrase.mjs";
-import { loadOwnKey } from "../scheme.mjs";
+import { Component } from "../parts/component.mjs";
+import { NewPassphrase } from "../parts/passphrase.mjs";
+import { Stopped } from "../parts/prompt.mjs";
+import { loadOwnKey } from "../parts/scheme.mjs";
 
 export class OwnKey extends Component {
   /** Set while the box is ticked. @type {import("../../schemes/interface.mjs").OwnKeyTools | undefined} */

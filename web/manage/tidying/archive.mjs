@@ -5,11 +5,11 @@ import { api } from "../../ui/api.mjs";
 import { backLink } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { electionList } from "../election-list.mjs";
-import { isDeleted } from "../next.mjs";
-import { address } from "../route.mjs";
-import { mayDraft } from "../stages.mjs";
+import { Component } from "../parts/component.mjs";
+import { electionList } from "../parts/election-list.mjs";
+import { isDeleted } from "../parts/next.mjs";
+import { address } from "../parts/route.mjs";
+import { mayDraft } from "../parts/stages.mjs";
 
 const QUERY = "role=organiser&archived=1";
 

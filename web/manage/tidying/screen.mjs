@@ -6,10 +6,10 @@ import { api } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
+import { Component } from "../parts/component.mjs";
+import { confirmStep } from "../parts/confirmation.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
 import { saveRoll } from "../roll/roll-file.mjs";
 
 /** @typedef {import("#api").Schemas["VotersErasurePreview"]} Preview */

@@ -10,7 +10,7 @@ const LETTER = String.raw`[\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Arabic}\
 /**
  * The edit without the erased names, as if it had been typed over the `saved` value. Null if that value differs in any
  * other way, so that a person must decide.
- * @param {import("../autosave.mjs").Edit} edit @param {unknown} saved
+ * @param {import("../parts/autosave.mjs").Edit} edit @param {unknown} saved
  */
 export function afterErasure({ value, base }, saved) {
   const names = erasedNames(textOf(base), textOf(saved));

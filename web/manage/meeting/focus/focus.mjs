@@ -10,7 +10,7 @@ import { fullText } from "../../../ui/motion.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { unopposedView } from "../../../ui/unopposed.mjs";
 import { act } from "../../codes/acts.mjs";
-import { isAllUnopposed } from "../../next.mjs";
+import { isAllUnopposed } from "../../parts/next.mjs";
 import { Rulings } from "../../result/rulings.mjs";
 import { Annulling } from "../annulling.mjs";
 import { awaitsHands } from "../business.mjs";

@@ -9,10 +9,10 @@ import { linkButton } from "../../../ui/controls.mjs";
 import { annulment } from "../../../ui/corrections.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { radioButtons } from "../../choices.mjs";
+import { radioButtons } from "../../parts/choices.mjs";
+import { address } from "../../parts/route.mjs";
+import { takesTurns } from "../../parts/trustee-keys.mjs";
 import { roundBody, roundFields, withdrawalButton } from "../../result/next-round.mjs";
-import { address } from "../../route.mjs";
-import { takesTurns } from "../../trustee-keys.mjs";
 import { awaitsHands } from "../business.mjs";
 import { itemsOf } from "../items.mjs";
 import { hasCandidates, putFirst, waiting } from "../votes.mjs";
@@ -131,7 +131,7 @@ export class HeldVote {
 
   /** @param {Vote} vote @param {string} chosen */
   #waysView({ id }, chosen) {
-    /** @type {import("../../choices.mjs").Option[]} */
+    /** @type {import("../../parts/choices.mjs").Option[]} */
     const options = ["round", "ruling"].map((way) => [way, t(`desk.way.${way}`), t(`desk.way.${way}.about`)]);
     const choose = this.desk.updating((way) => (this.#ways[id] = way));
     return html`<fieldset class="ways"><legend>${t("desk.way")}</legend>

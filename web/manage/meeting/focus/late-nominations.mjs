@@ -5,9 +5,9 @@ import { api } from "../../../ui/api.mjs";
 import { button } from "../../../ui/components.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { Dialog } from "../../dialog.mjs";
-import { IN_TAB } from "../../draft/keep.mjs";
-import { Form } from "../../form.mjs";
+import { Dialog } from "../../parts/dialog.mjs";
+import { Form } from "../../parts/form.mjs";
+import { IN_TAB } from "../../parts/keep.mjs";
 import { namesIn } from "../../result/next-round.mjs";
 
 /**

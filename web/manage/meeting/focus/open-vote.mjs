@@ -5,9 +5,9 @@ import { progress } from "../../../ui/components.mjs";
 import { parts, t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { Withdrawals } from "../../dashboard/withdrawals.mjs";
-import { hasEverybodyVoted } from "../../next.mjs";
+import { hasEverybodyVoted } from "../../parts/next.mjs";
+import { readSecrecy, secrecyNotice } from "../../parts/secrecy.mjs";
 import { hasQuorumRule, Quorums } from "../../roll/quorum.mjs";
-import { readSecrecy, secrecyNotice } from "../../secrecy.mjs";
 import { Closing, unfinishedNote } from "../closing.mjs";
 import { largeFigure } from "../room-side.mjs";
 import { VoteQuorum } from "../vote-quorum.mjs";
@@ -23,7 +23,7 @@ export class OpenVote {
   quorums = null;
   /**
    * What closing would expose, once all have voted. Until then the question before the close says it.
-   * @type {import("../../secrecy.mjs").Warning[]}
+   * @type {import("../../parts/secrecy.mjs").Warning[]}
    */
   #exposed = [];
 

@@ -5,10 +5,10 @@ import { api } from "../../../ui/api.mjs";
 import { asWritten, button, notice } from "../../../ui/components.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { Stopped } from "../../codes/prompt.mjs";
+import { titleOf } from "../../contests/starting-points.mjs";
 import { Edit } from "../../draft/edit.mjs";
-import { Form } from "../../form.mjs";
-import { titleOf } from "../../simple/starting-points.mjs";
+import { Form } from "../../parts/form.mjs";
+import { Stopped } from "../../parts/prompt.mjs";
 
 /**
  * @import { Entry, Vote } from "../business.mjs"

@@ -6,7 +6,7 @@ import { asWritten, button, notice } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { parts, t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { Stopped } from "../../codes/prompt.mjs";
+import { Stopped } from "../../parts/prompt.mjs";
 import { ENDING, subjectOf } from "../business.mjs";
 import { showForDebate } from "../items.mjs";
 import { putFirst, waiting } from "../votes.mjs";

@@ -8,11 +8,11 @@ import { asWritten, button } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { radioButtons } from "../../choices.mjs";
 import { tieRules, tieSentence } from "../../contests/ties.mjs";
-import { Dialog } from "../../dialog.mjs";
 import { Edit } from "../../draft/edit.mjs";
-import { submitting } from "../../form.mjs";
+import { radioButtons } from "../../parts/choices.mjs";
+import { Dialog } from "../../parts/dialog.mjs";
+import { submitting } from "../../parts/form.mjs";
 
 /**
  * @import { Contest } from "../../contests/contest.mjs"
@@ -63,7 +63,7 @@ export class TieRule {
 
   /** @param {Edit} edit @param {Contest} contest @param {number} number */
   #choice(edit, contest, number) {
-    /** @type {import("../../choices.mjs").Option[]} */
+    /** @type {import("../../parts/choices.mjs").Option[]} */
     const options = tieRules(contest).map((ties) => [
       ties,
       t(`electing.ties.${ties}`),

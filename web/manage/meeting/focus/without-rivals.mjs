@@ -6,9 +6,9 @@ import { notice } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { Stopped } from "../../codes/prompt.mjs";
 import { facesYesOrNo } from "../../contests/checks.mjs";
 import { Edit } from "../../draft/edit.mjs";
+import { Stopped } from "../../parts/prompt.mjs";
 import { proxyWarning } from "./proxy-warnings.mjs";
 
 /**

@@ -4,10 +4,10 @@
 import { folded } from "../../lists/members.mjs";
 import { api } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { inviteTheRest, scheduleResultMail } from "../dashboard/invitations.mjs";
-import { openVote } from "../draft/opening.mjs";
-import { wholeRoll } from "../roll/roll-pages.mjs";
+import { inviteTheRest, scheduleResultMail } from "../parts/invitations.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 import { addVoters, areInvited, nothingSent, refusedAs, rollVersion } from "../roll/roll-sending.mjs";
+import { openVote } from "./opening.mjs";
 
 /**
  * @typedef {import("../../lists/members.mjs").Member} Member

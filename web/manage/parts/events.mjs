@@ -1,6 +1,6 @@
 // What happens in an election, as it happens.
 
-import { api } from "../ui/api.mjs";
+import { api } from "../../ui/api.mjs";
 
 const AGAIN_MS = 4000;
 

@@ -1,19 +1,19 @@
 // @ts-check
 // What stands above a screen. Either that is the election's title, state and tabs, or only the way back.
 
-import { asWritten } from "../ui/components.mjs";
-import { backLink, tabs } from "../ui/controls.mjs";
-import { moment, t } from "../ui/i18n.mjs";
-import { html, nothing } from "../ui/page.mjs";
-import { meetingTabs } from "./meeting/tabs.mjs";
+import { asWritten } from "../../ui/components.mjs";
+import { backLink, tabs } from "../../ui/controls.mjs";
+import { moment, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 import { isDeleted, votesIn } from "./next.mjs";
 import { address, readRoute } from "./route.mjs";
 import { electionTabs, mayDraft } from "./stages.mjs";
+import { meetingTabs } from "./tabs.mjs";
 
 /**
  * @import { Schemas } from "#api"
- * @import { MenuGroup } from "../ui/controls.mjs"
- * @import { Desk } from "./desk.mjs"
+ * @import { MenuGroup } from "../../ui/controls.mjs"
+ * @import { Desk } from "../desk.mjs"
  * @typedef {{tag: string, isGood: boolean, text: string}} Status
  * @typedef {Schemas["ResultsView"] | null} Results
  * @typedef {{isWide?: boolean, results?: Results}} Framing Only the results say when voting ended, and whether the count is final.

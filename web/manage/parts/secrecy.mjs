@@ -1,10 +1,10 @@
 // @ts-check
 // Whose votes hide among too few people, why, and what helps. The nodes work that out, also for an action to come.
 
-import { api } from "../ui/api.mjs";
-import { notice } from "../ui/components.mjs";
-import { t } from "../ui/i18n.mjs";
-import { html, nothing } from "../ui/page.mjs";
+import { api } from "../../ui/api.mjs";
+import { notice } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 
 /** @typedef {import("#api").Schemas["SecrecyWarning"]} Warning */
 

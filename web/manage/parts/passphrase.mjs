@@ -1,13 +1,13 @@
 // @ts-check
 // The fields for a file under a passphrase, which may be a code file or a key. What is typed stays in memory alone.
 
-import { SHORTEST_PASSPHRASE } from "../lib/cryptography/keyfile.mjs";
-import { field } from "../ui/components.mjs";
-import { t } from "../ui/i18n.mjs";
-import { html, nothing } from "../ui/page.mjs";
-import { Stopped } from "./codes/prompt.mjs";
+import { SHORTEST_PASSPHRASE } from "../../lib/cryptography/keyfile.mjs";
+import { field } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { Stopped } from "./prompt.mjs";
 
-/** @import { Work } from "../ui/work.mjs" */
+/** @import { Work } from "../../ui/work.mjs" */
 
 /** @param {Work} work @param {Record<string, any>} typed @param {string} name @param {string} autocomplete */
 function secretField(work, typed, name, autocomplete, hint = "") {

@@ -4,7 +4,7 @@
 import { ask, dialog } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
+import { checkbox } from "./choices.mjs";
 import { MailPreview } from "./mail-preview.mjs";
 
 const ID = "confirmation";

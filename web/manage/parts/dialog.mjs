@@ -1,12 +1,12 @@
 // @ts-check
 // A form in a dialog. While it is open, refusals are shown in it, and not on the screen behind it.
 
-import { button } from "../ui/components.mjs";
-import { closeDialog, formDialog, linkButton, openDialog } from "../ui/controls.mjs";
-import { nothing } from "../ui/page.mjs";
+import { button } from "../../ui/components.mjs";
+import { closeDialog, formDialog, linkButton, openDialog } from "../../ui/controls.mjs";
+import { nothing } from "../../ui/page.mjs";
 
 export class Dialog {
-  /** @param {import("./desk.mjs").Desk} desk @param {string} id The control that opens it has the id `open-ID`. */
+  /** @param {import("../desk.mjs").Desk} desk @param {string} id The control that opens it has the id `open-ID`. */
   constructor(desk, id) {
     this.desk = desk;
     this.id = id;

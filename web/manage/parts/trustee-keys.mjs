@@ -2,19 +2,19 @@
 // Trustees who take turns, on every screen that shows them: whom everybody is waiting for, and the fingerprints that
 // the organiser compares with them. This browser computes the fingerprints itself.
 
-import { traitsOf } from "../schemes/index.mjs";
-import { api, recoverFrom } from "../ui/api.mjs";
-import { asWritten, choice, notice, progress as progressBar } from "../ui/components.mjs";
-import { fingerprintView } from "../ui/fingerprint.mjs";
-import { has, parts, t } from "../ui/i18n.mjs";
-import { html, nothing } from "../ui/page.mjs";
-import { Stopped } from "./codes/prompt.mjs";
+import { traitsOf } from "../../schemes/index.mjs";
+import { api, recoverFrom } from "../../ui/api.mjs";
+import { asWritten, choice, notice, progress as progressBar } from "../../ui/components.mjs";
+import { fingerprintView } from "../../ui/fingerprint.mjs";
+import { has, parts, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "./component.mjs";
-import { keep, kept } from "./draft/keep.mjs";
+import { keep, kept } from "./keep.mjs";
 import { holdsTheOnlyKey } from "./next.mjs";
+import { Stopped } from "./prompt.mjs";
 
 /**
- * @import { Fingerprint, TrusteeProgress, Turns } from "../schemes/interface.mjs"
+ * @import { Fingerprint, TrusteeProgress, Turns } from "../../schemes/interface.mjs"
  * @typedef {{progress: TrusteeProgress, fingerprints: Fingerprint[], fault: string}} Known
  * @typedef {import("#api").Schemas["ElectionView"]} Election
  */
@@ -68,7 +68,7 @@ export class TrusteeKeys extends Component {
       holdsTheOnlyKey(election) &&
       !this.#countForms.has(id)
     )
-      this.#countForms.set(id, await (await import("./only-key.mjs")).countForm(this.desk, id));
+      this.#countForms.set(id, await (await import("../only-key.mjs")).countForm(this.desk, id));
     if (JSON.stringify(progress) === JSON.stringify(this.#known.get(id)?.progress)) return;
     /** @type {Known} */
     const known = { progress, fingerprints: [], fault: "" };
@@ -154,7 +154,7 @@ export class TrusteeKeys extends Component {
     await this.load(election);
     if (this.of(election)?.progress.stage !== "ready") throw new Stopped(t("prints.unready"));
     if (holdsTheOnlyKey(election) && !this.isCompared(election))
-      this.noteCompared([await (await import("./only-key.mjs")).testOwnKey(this.desk, election.id)], true);
+      this.noteCompared([await (await import("../only-key.mjs")).testOwnKey(this.desk, election.id)], true);
     if (!this.isCompared(election)) throw new Stopped(t("prints.missing"));
   }
 

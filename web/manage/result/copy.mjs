@@ -5,18 +5,18 @@ import { api } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { checkbox } from "../choices.mjs";
-import { inAWeek } from "../clock.mjs";
 import { patiently } from "../codes/acts.mjs";
-import { Component } from "../component.mjs";
-import { Form } from "../form.mjs";
-import { holdsTheOnlyKey, missingPaperWait } from "../next.mjs";
-import { undecidedQuestions } from "../result/next-round.mjs";
+import { draftOf } from "../contests/draft.mjs";
+import { checkbox } from "../parts/choices.mjs";
+import { inAWeek } from "../parts/clock.mjs";
+import { Component } from "../parts/component.mjs";
+import { Form } from "../parts/form.mjs";
+import { keep, keepList, kept } from "../parts/keep.mjs";
+import { holdsTheOnlyKey, missingPaperWait } from "../parts/next.mjs";
+import { address, NEW } from "../parts/route.mjs";
+import { countCopiedVoters } from "../roll/copied-voters.mjs";
 import { asList, canListVoters, votersOf } from "../roll/earlier-voters.mjs";
-import { address, NEW } from "../route.mjs";
-import { countCopiedVoters } from "./copied-voters.mjs";
-import { draftOf } from "./draft.mjs";
-import { keep, keepList, kept } from "./keep.mjs";
+import { undecidedQuestions } from "./next-round.mjs";
 
 /** Makes the draft, and goes to its summary. One whose deadline has passed gets the usual week. */
 export async function draftFrom(desk, what, fields) {

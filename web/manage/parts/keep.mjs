@@ -1,7 +1,7 @@
 // @ts-check
 // What was typed and is not saved yet, in this browser, so that a closed tab loses nothing.
 
-import { NEW } from "../route.mjs";
+import { NEW } from "./route.mjs";
 
 let isSignedOut = false;
 

@@ -4,12 +4,12 @@ import { DEFAULT_SCHEME } from "../../lib/scheme/name.mjs";
 import { branding } from "../../ui/branding.mjs";
 import { currentLanguage } from "../../ui/i18n.mjs";
 import { tidyText } from "../../ui/tidy.mjs";
-import { inAWeek, ownZone } from "../clock.mjs";
-import { isBegun, typedContest } from "../contests/contest.mjs";
-import { tidyContest } from "../contests/tidy.mjs";
+import { inAWeek, ownZone } from "../parts/clock.mjs";
+import { isBegun, typedContest } from "./contest.mjs";
+import { tidyContest } from "./tidy.mjs";
 
 /**
- * @import { Contest } from "../contests/contest.mjs"
+ * @import { Contest } from "./contest.mjs"
  * @typedef {{title: string, organised_by: string, contact: string, description: string, scheme: string,
  *   language: string, audience: string, late_voters: boolean, personal_links: boolean, paper: boolean, k: number,
  *   count_waits: boolean, counts_at: string | null, opens_at: string | null, closes_at: string | null,

@@ -2,10 +2,10 @@
 // What a simple vote can start from, and the title that it gets without anybody typing one.
 
 import { t } from "../../ui/i18n.mjs";
-import { isBegun, newElection, newMotion, ofKind, subjectOf, withNominations } from "../contests/contest.mjs";
+import { isBegun, newElection, newMotion, ofKind, subjectOf, withNominations } from "./contest.mjs";
 
 /**
- * @import { Contest, Subject } from "../contests/contest.mjs"
+ * @import { Contest, Subject } from "./contest.mjs"
  * @typedef {Subject | "annual"} StartingPoint
  * @typedef {{title: string, contests: Contest[], aside?: {single?: Contest[], annual?: Contest[]},
  *   isAnnual?: boolean}} Draft `aside`: the questions that are not shown at present. `isAnnual`: it stays an

@@ -2,7 +2,7 @@
 // The base of the console's screens and their parts. Field initialisers may already use `this.desk`.
 
 export class Component {
-  /** @param {import("./desk.mjs").Desk} desk */
+  /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk) {
     this.desk = desk;
   }

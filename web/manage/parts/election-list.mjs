@@ -1,9 +1,9 @@
 // @ts-check
 // The list of elections and meetings, on the home page and in the archive.
 
-import { asWritten } from "../ui/components.mjs";
-import { icon } from "../ui/controls.mjs";
-import { html, nothing } from "../ui/page.mjs";
+import { asWritten } from "../../ui/components.mjs";
+import { icon } from "../../ui/controls.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 
 /**
  * @typedef {object} Entry The whole of it leads to `href`.

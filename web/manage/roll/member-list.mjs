@@ -6,7 +6,7 @@ import { field } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { nameIn } from "../roll/proxy-list.mjs";
+import { nameIn } from "./proxy-list.mjs";
 
 /** How many rows are shown until somebody asks for all. */
 const SHOWN = 20;

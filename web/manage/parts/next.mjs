@@ -1,6 +1,6 @@
 // What an election needs next: the screen to go to, and the sentence that says so (a key of the messages).
 
-import { traitsOf } from "../schemes/index.mjs";
+import { traitsOf } from "../../schemes/index.mjs";
 
 /** @typedef {{screen: string, key: string, values?: Record<string, string | number>, kind?: "good" | "warn" | ""}} Step */
 

@@ -1,7 +1,7 @@
 // @ts-check
 // How many voters an election hands on to its copy.
 
-import { wholeRoll } from "../roll/roll-pages.mjs";
+import { wholeRoll } from "../parts/roll-pages.mjs";
 
 /**
  * Those who were erased are left out. Throws Refused, NoAnswer.

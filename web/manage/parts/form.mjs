@@ -1,10 +1,10 @@
 // @ts-check
 // A form that is sent with a button. This browser keeps what is typed until then, so a reload or a refusal loses nothing.
 
-import { field } from "../ui/components.mjs";
-import { keyed } from "../ui/keyed.mjs";
-import { html } from "../ui/page.mjs";
-import { IN_BROWSER } from "./draft/keep.mjs";
+import { field } from "../../ui/components.mjs";
+import { keyed } from "../../ui/keyed.mjs";
+import { html } from "../../ui/page.mjs";
+import { IN_BROWSER } from "./keep.mjs";
 
 /** @template {Record<string, any>} Values */
 export class Form {
@@ -12,7 +12,7 @@ export class Form {
   #typed;
 
   /**
-   * @param {import("../ui/work.mjs").Work} desk
+   * @param {import("../../ui/work.mjs").Work} desk
    * @param {string} prefix The ids of its fields begin with this.
    * @param {string} subject The id of the election, vote or member that the form is about.
    * @param {Values} initial

@@ -1,9 +1,9 @@
 // @ts-check
 // Check boxes and radio buttons.
 
-import { choice } from "../ui/components.mjs";
-import { has, t } from "../ui/i18n.mjs";
-import { html } from "../ui/page.mjs";
+import { choice } from "../../ui/components.mjs";
+import { has, t } from "../../ui/i18n.mjs";
+import { html } from "../../ui/page.mjs";
 
 /** @typedef {[value: string, label: unknown, about?: unknown, disabled?: boolean]} Option */
 

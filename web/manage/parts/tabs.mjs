@@ -2,7 +2,7 @@
 // A meeting's three tabs, and which screens lie behind them.
 
 import { isNamed } from "../../lib/scheme/name.mjs";
-import { mayDraft } from "../stages.mjs";
+import { mayDraft } from "./stages.mjs";
 
 /** @import { Desk } from "../desk.mjs" */
 

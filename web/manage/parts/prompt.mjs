@@ -5,7 +5,7 @@ import { ask, button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
 import { Work } from "../../ui/work.mjs";
-import { submitting } from "../form.mjs";
+import { submitting } from "./form.mjs";
 
 /** The work stops, and nothing has changed. The message is for the organiser. */
 export class Stopped extends Error {

@@ -5,7 +5,7 @@ import { api } from "../../ui/api.mjs";
 import { button, notice, table } from "../../ui/components.mjs";
 import { locale, moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Component } from "../component.mjs";
+import { Component } from "./component.mjs";
 
 const KINDS = [
   "invitation",

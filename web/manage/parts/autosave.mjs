@@ -2,14 +2,14 @@
 // Fields that are saved as they are typed. This browser keeps each edit until a node has it, and no edit overwrites
 // somebody else's without asking.
 
-import { Refused } from "../ui/api.mjs";
-import { button, field, lengthError } from "../ui/components.mjs";
-import { linkButton, moreFields } from "../ui/controls.mjs";
-import { t } from "../ui/i18n.mjs";
-import { oneAtATime } from "../ui/live.mjs";
-import { html, nothing } from "../ui/page.mjs";
-import { Stopped } from "./codes/prompt.mjs";
-import { forget, keep, kept } from "./draft/keep.mjs";
+import { Refused } from "../../ui/api.mjs";
+import { button, field, lengthError } from "../../ui/components.mjs";
+import { linkButton, moreFields } from "../../ui/controls.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { oneAtATime } from "../../ui/live.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { forget, keep, kept } from "./keep.mjs";
+import { Stopped } from "./prompt.mjs";
 
 /**
  * @typedef {Record<string, any>} Values By the id of their field. A missing one is "".
@@ -46,7 +46,7 @@ export class Autosave {
   /** @type {() => Promise<unknown>} */
   onSaved = async () => {};
 
-  /** @param {import("./desk.mjs").Desk} desk @param {string} name Unique in this browser. @param {Store} store */
+  /** @param {import("../desk.mjs").Desk} desk @param {string} name Unique in this browser. @param {Store} store */
   constructor(desk, name, store) {
     this.desk = desk;
     this.key = `autosave:${name}`;
@@ -99,7 +99,7 @@ export class Autosave {
     this.#saved = await this.store.read();
     const conflicts = () => Object.keys(this.edits).filter((id) => this.#hasConflict(id));
     if (!conflicts().length) return;
-    const { afterErasure } = await import("./tidying/stale-edit.mjs");
+    const { afterErasure } = await import("../tidying/stale-edit.mjs");
     for (const id of conflicts()) this.#keep(id, afterErasure(this.edits[id], this.#saved[id]) ?? this.edits[id]);
     this.desk.page.update(); // Otherwise the next keystroke would bring the field's old text back.
   }

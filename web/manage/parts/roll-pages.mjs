@@ -1,10 +1,11 @@
-// The roll as the nodes give it: page by page, and only those who are wanted.
+// A roll in parts: the nodes give it page by page, and take it piece by piece.
 
 import { api } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { named } from "../codes/names.mjs";
+import { named } from "./names.mjs";
 
 const MOST = 1000;
+export const PIECE = 500;
 const ORDER = new Intl.Collator(undefined, { numeric: true });
 
 /** By number, with 9 before 10, then by name, and erased members last. Never by when somebody took part. */
@@ -36,3 +37,7 @@ export async function wholeRoll(desk, wanted = {}) {
   while (pages.at(-1).next) pages.push(await rollPage(desk, wanted, pages.at(-1).next));
   return pages.flatMap(({ voters }) => voters).sort(inOrder);
 }
+
+/** Splits voters or changes into lists that each fit into one request. @template T @param {T[]} items */
+export const pieces = (items) =>
+  Array.from({ length: Math.ceil(items.length / PIECE) }, (_, at) => items.slice(at * PIECE, (at + 1) * PIECE));

@@ -1,6 +1,6 @@
 // Which screens an election has at its stage.
 
-import { api } from "../ui/api.mjs";
+import { api } from "../../ui/api.mjs";
 import { holdsTheOnlyKey, isRunning } from "./next.mjs";
 
 const OF_DRAFTS = ["summary", "about", "questions", "dates", "documents", "review"];
