@@ -17,12 +17,13 @@ from falcon.asgi import App, Request, Response
 from ..voting.scheme import SCHEME_NAMES, import_from_scheme
 from .deps import Deps
 from .pages import help_pages, reference, static
-from .plumbing import metrics, middleware, openapi, problems
+from .plumbing import middleware, problems
 from .plumbing.caching import Caching
 from .plumbing.describe import Operation, media_of, operations_of
 from .plumbing.idempotency import using_key
 from .plumbing.limits import HELD, hold
 from .plumbing.parse import GONE, B64Converter, encode, read_json, read_query
+from .reference import openapi
 from .routes import (
     agenda,
     api_keys,
@@ -48,6 +49,7 @@ from .routes import (
     local,
     mail,
     meetings,
+    metrics,
     minutes,
     nominations,
     opening,
@@ -66,10 +68,11 @@ from .routes import (
     trustees,
     voters,
 )
+from .routes.signin import auth, organisation, personal_link, roles, trustee_link, users, voting_code
 from .services import Routes, Services
-from .signin import auth, organisation, personal_link, roles, trustee_link, users, voting_code
 from .views.listed_groups import may_need_listed_groups, with_listed_groups
 
+DRAIN_S = 5.0
 LARGE_BYTES = 256 * 1024
 
 Receive = Callable[[], Awaitable[dict[str, Any]]]
@@ -173,12 +176,32 @@ def _responder(
     return respond
 
 
+class Lifespan:
+    """Opens the database connections when the worker starts, and closes everything when it ends."""
+
+    def __init__(self, services: Services) -> None:
+        self._services = services
+
+    async def process_startup(self, scope: dict[str, Any], event: dict[str, Any]) -> None:
+        # Does not wait: if the database is not up yet, the node answers 503 until it is.
+        await self._services.deps.db.open(wait=False)
+
+    async def process_shutdown(self, scope: dict[str, Any], event: dict[str, Any]) -> None:
+        deps = self._services.deps
+        await self._services.outbox.drain(DRAIN_S)
+        await self._services.mutex.close()
+        deps.ledger.close()
+        await deps.db.close()
+        for redis in filter(None, (deps.redis, deps.logins, deps.patient_redis)):
+            await redis.aclose()
+
+
 def create_app(deps: Deps) -> Application:
     """The ASGI app of one node's HTTP worker."""
     services = Services(deps)
     # The first one is the outermost: it writes the log line last, with the errors of the others.
     around: list[Any] = [
-        middleware.Lifespan(services),
+        Lifespan(services),
         middleware.RequestLog(),
         middleware.BrowserRules(),
         services.position,

@@ -137,6 +137,12 @@ def test_chance_enters_voting_only_where_cryptography_needs_it() -> None:
     assert drawing <= MAY_DRAW_RANDOM_BYTES
 
 
+def test_routes_are_declared_only_in_the_folders_for_them() -> None:
+    declaration = re.compile(r"^    @route\(", re.MULTILINE)
+    folders = {path.relative_to(ROOT).parts[1] for path in sources("http") if declaration.search(path.read_text())}
+    assert folders == {"routes", "reference"}
+
+
 def test_the_http_folder_does_not_shadow_the_standard_library() -> None:
     program = "import http.client, sys; sys.stdout.write(http.client.__file__)"
     found = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=True)

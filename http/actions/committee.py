@@ -12,8 +12,8 @@ from ...voting.election.committee import Seat
 from ..plumbing.limits import Limit
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
-from ..signin.accounts import Accounts
 from ..signin.permissions import known_election, own_election, own_meeting
+from .accounts import Accounts
 from .agenda import name_teller
 from .meeting_sync import pass_on
 from .texts import tidy_line

@@ -21,9 +21,9 @@ from ...voting.leader.voters_erasure import DAY_US
 from ...voting.scheme import SCHEME_NAMES
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
-from ..signin.accounts import Accounts
 from ..signin.permissions import own_election
 from ..views.erasure import known_tags, voters_refusal
+from .accounts import Accounts
 from .scheme import actions_of
 
 log = logging.getLogger("ballot.auth")

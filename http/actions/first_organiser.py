@@ -7,7 +7,7 @@ from falcon.asgi import Request
 from ...voting import commands as c
 from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.accounts import Accounts, Entrant
+from .accounts import Accounts, Entrant
 from .trial_cluster import LocalState
 
 ROLES = ("organiser", "admin")

@@ -38,8 +38,8 @@ from ..plumbing.limits import Limit
 from ..plumbing.parse import Input, doc
 from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.accounts import Accounts
 from ..signin.permissions import own_election
+from .accounts import Accounts
 from .amending import encoded
 from .mailing import is_mailed_result_outdated
 from .originals import read_for_repeat

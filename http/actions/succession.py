@@ -8,7 +8,7 @@ from ...projections.accounts import people
 from ...projections.elections import committee
 from ...voting.election.succession import PassOn
 from ..services import Services, derive_id
-from ..signin.accounts import Accounts
+from .accounts import Accounts
 from .committee import APPOINTMENTS
 
 ELECTIONS_AT_ONCE = 200

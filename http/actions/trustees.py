@@ -23,9 +23,9 @@ from ..plumbing.limits import Limit
 from ..plumbing.parse import B64, Input, doc
 from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.accounts import USER_BYTES
 from ..signin.permissions import own_election
 from ..views.trustees import TrusteeView, trustee_view
+from .accounts import USER_BYTES
 from .meeting_sync import pass_on
 from .scheme import actions_of
 

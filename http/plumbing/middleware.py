@@ -1,4 +1,4 @@
-"""What happens around every request: the log line and headers for browsers; and the start and end of the worker."""
+"""What happens around every request: the log line and headers for browsers."""
 
 import logging
 import secrets
@@ -7,14 +7,12 @@ from typing import Any
 
 from falcon.asgi import Request, Response
 
-from ..services import Services
 from .describe import Operation
 from .metrics import note_request
 from .position import CASTS
 
 log = logging.getLogger("ballot.request")
 
-DRAIN_S = 5.0
 DIAGNOSIS, SIGN_IN = "/api/_diag/", "/api/auth/"
 
 
@@ -52,26 +50,6 @@ def _is_administration(req: Request) -> bool:
     if operation is None or req.path.startswith(DIAGNOSIS):
         return False
     return operation.who in ("admin", "organiser") or req.path.startswith(SIGN_IN) or "/trustee" in operation.path
-
-
-class Lifespan:
-    """Opens the database connections when the worker starts, and closes everything when it ends."""
-
-    def __init__(self, services: Services) -> None:
-        self._services = services
-
-    async def process_startup(self, scope: dict[str, Any], event: dict[str, Any]) -> None:
-        # Does not wait: if the database is not up yet, the node answers 503 until it is.
-        await self._services.deps.db.open(wait=False)
-
-    async def process_shutdown(self, scope: dict[str, Any], event: dict[str, Any]) -> None:
-        deps = self._services.deps
-        await self._services.outbox.drain(DRAIN_S)
-        await self._services.mutex.close()
-        deps.ledger.close()
-        await deps.db.close()
-        for redis in filter(None, (deps.redis, deps.logins, deps.patient_redis)):
-            await redis.aclose()
 
 
 METHODS = "DELETE, GET, HEAD, OPTIONS, PATCH, POST, PUT"

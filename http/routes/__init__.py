@@ -1,1 +1,1 @@
-"""The routes of elections, of the public log and of the pages."""
+"""The API's routes. Each parses its request, calls an action or a view, and answers."""

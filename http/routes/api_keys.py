@@ -14,7 +14,7 @@ from ..plumbing.describe import route
 from ..plumbing.parse import B64, Input, doc
 from ..plumbing.problems import Refused
 from ..signin.api_keys import new_key
-from ..signin.auth import AccountRoutes, language_of
+from .signin.auth import AccountRoutes, language_of
 
 MAX_LIFETIME = timedelta(days=3653)
 SCOPES = (

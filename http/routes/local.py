@@ -15,8 +15,8 @@ from ..actions.trial_cluster import SAMPLE_DOMAIN, LocalState
 from ..plumbing.describe import SECOND_STEP_REFUSALS, route
 from ..plumbing.parse import B64, Input, Text, doc
 from ..plumbing.problems import Refused
-from ..signin.auth import AccountRoutes, TokenSet
 from ..views.mailbox import Mailbox, mail_in
+from .signin.auth import AccountRoutes, TokenSet
 
 HOSTS = ("127.0.0.1", "localhost", "::1")
 

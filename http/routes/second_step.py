@@ -13,13 +13,13 @@ from ...projections.accounts.branding import current_branding
 from ...projections.elections.queries import AccountRow
 from ...voting import commands as c
 from ...voting.election.second_step import RECOVERY_CODES
+from ..actions.accounts import FRESH_S
 from ..plumbing.describe import route
 from ..plumbing.parse import Input, Text, doc
 from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.accounts import FRESH_S
-from ..signin.auth import AccountRoutes, TokenSet, language_of
 from ..signin.authenticator import compact, matching_step, new_recovery_codes, new_secret, recovery_hash, setup_uri
+from .signin.auth import AccountRoutes, TokenSet, language_of
 
 PATH = "/api/auth/second-step"
 SETUP_S = 1800

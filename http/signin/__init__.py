@@ -1,1 +1,1 @@
-"""Who somebody is: accounts, mailed codes, passwords, tokens and roles, with their routes."""
+"""Proves who somebody is and what they may do: mailed codes, passwords, tokens, API keys and the second step."""

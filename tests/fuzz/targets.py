@@ -22,7 +22,7 @@ from ballot.http.plumbing.parse import decode as decode_body
 from ballot.http.plumbing.parse import encode as encode_body
 from ballot.http.plumbing.problems import Refused
 from ballot.http.routes import diag, elections, opening, roll
-from ballot.http.signin import auth
+from ballot.http.routes.signin import auth
 from ballot.http.signin.tokens import AccessTokens, TokenKey, _split
 from ballot.keys.make import dump_genesis
 from ballot.ledger.clock import Clock

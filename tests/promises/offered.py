@@ -16,7 +16,7 @@ import click
 import ballot
 from ballot.cli import main
 from ballot.http.app import create_app
-from ballot.http.plumbing import openapi
+from ballot.http.reference import openapi
 from tests.support.services import StubLedger, make_deps
 
 PACKAGE = Path(ballot.__file__).parent

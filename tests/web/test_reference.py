@@ -7,7 +7,7 @@ from itertools import pairwise
 import pytest
 
 from ballot.http.app import OPERATIONS
-from ballot.http.plumbing.sections import TOUR
+from ballot.http.reference.sections import TOUR
 from ballot.ledger.format.base64url import unb64
 from tests.support.waiting import PATIENCE_S
 

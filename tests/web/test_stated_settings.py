@@ -2,7 +2,7 @@
 
 import json
 
-from ballot.http.plumbing.rule_types import rule_types
+from ballot.http.reference.rule_types import rule_types
 from ballot.voting.definitions.question import Question
 from ballot.voting.drafts.requests import DraftBody
 from tests.support.page_modules import run_in_page

@@ -8,6 +8,7 @@ import pytest
 from falcon.asgi import Request, Response
 from falcon.testing import ASGIConductor, create_asgi_req
 
+from ballot.http.actions.accounts import Accounts, network_of
 from ballot.http.app import Application
 from ballot.http.plumbing import limits
 from ballot.http.plumbing.describe import Media, route
@@ -15,7 +16,6 @@ from ballot.http.plumbing.limits import Bucket, Gate, Listeners, Turns, hold
 from ballot.http.plumbing.problems import Refused
 from ballot.http.plumbing.proxies import read_networks
 from ballot.http.services import Routes, Services
-from ballot.http.signin.accounts import Accounts, network_of
 from tests.support.services import StubLedger, make_deps, refuses
 
 MOST = 3

@@ -13,9 +13,9 @@ from openapi_spec_validator import OpenAPIV31SpecValidator
 
 from ballot.http.app import Application, create_app
 from ballot.http.plumbing.describe import route
-from ballot.http.plumbing.openapi import document
 from ballot.http.plumbing.parse import decode, encode
 from ballot.http.plumbing.problems import REFUSALS, Refused
+from ballot.http.reference.openapi import document
 from ballot.http.routes.codes import GivenCode
 from ballot.http.services import Routes, Services
 from ballot.ledger.format.base64url import b64

@@ -5,7 +5,7 @@ from random import Random
 import msgspec
 import pytest
 
-from ballot.http.plumbing.rule_types import MEANINGS
+from ballot.http.reference.rule_types import MEANINGS
 from ballot.voting.counting import METHODS
 from ballot.voting.definitions.question import DefinitionError
 from ballot.voting.drafts.documents import encode_draft

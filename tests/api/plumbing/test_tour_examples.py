@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from ballot.http.plumbing.parse import JSON
-from ballot.http.plumbing.sections import TOUR
+from ballot.http.reference.sections import TOUR
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.client.ballot import begin, seal_ballot, unblind

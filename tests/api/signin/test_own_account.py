@@ -19,7 +19,7 @@ async def test_a_first_password_needs_a_new_login_and_keeps_the_keys(town, monke
     body = {"new_password": NEW, "refresh_token": owner.refresh_token}
     assert await refusal(owner.api.ask("POST", CHANGE, {"new_password": NEW})) == "WrongCredentials"
     with monkeypatch.context() as patch:
-        patch.setattr("ballot.http.signin.accounts.FRESH_S", 0)
+        patch.setattr("ballot.http.actions.accounts.FRESH_S", 0)
         assert await refusal(owner.api.ask("POST", CHANGE, body)) == "LoginNotFresh"
     take_login(owner, (await owner.api.ask("POST", CHANGE, body)).json())
     assert (await owner.api.ask("GET", "/api/auth/security")).json()["has_password"]

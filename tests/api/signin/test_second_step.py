@@ -18,7 +18,7 @@ from ballot.client.api import Api
 from ballot.http.actions.trial_cluster import LocalState
 from ballot.http.app import OPERATIONS
 from ballot.http.plumbing.parse import Input
-from ballot.http.signin.auth import TokenSet
+from ballot.http.routes.signin.auth import TokenSet
 from ballot.http.signin.tokens import RefreshTokens
 from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import b64
@@ -77,7 +77,7 @@ async def test_turning_it_on_needs_a_new_login_mails_and_ends_the_other_logins(t
     laptop = await town.account(owner.email)
     key = script(town, await create(owner))
     with monkeypatch.context() as patches:
-        patches.setattr("ballot.http.signin.accounts.FRESH_S", 0)
+        patches.setattr("ballot.http.actions.accounts.FRESH_S", 0)
         assert await refusal(set_up_app(owner, clock)) == "LoginNotFresh"
     assert await refusal(owner.api.ask("POST", PATH, {"code": "123456"})) == "CodeExpired"
     await owner.api.ask("POST", f"{PATH}/setup", {"refresh_token": owner.refresh_token})

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from unittest.mock import patch
 
 from ballot.http.app import OPERATIONS
-from ballot.http.plumbing.openapi import document
+from ballot.http.reference.openapi import document
 from ballot.ledger.format.base64url import b64, unb64
 
 REUSED = (422, "IdempotencyKeyReused")

@@ -5,7 +5,7 @@ from functools import cache
 from jsonschema import Draft202012Validator
 
 from ballot.http.app import OPERATIONS
-from ballot.http.plumbing.openapi import document
+from ballot.http.reference.openapi import document
 
 
 @cache

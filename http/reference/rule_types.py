@@ -16,7 +16,7 @@ from ...voting.counting.conditions import CONDITIONS
 from ...voting.counting.list_rules import CandidateList
 from ...voting.counting.seat_rules import SEAT_RULES, FurtherRound, SeatLimit
 from ...voting.definitions.question import Question
-from .parse import Input, doc
+from ..plumbing.parse import Input, doc
 
 ShareBase = Literal["yes_no", "counted", "took_part", "roll", "members"]
 

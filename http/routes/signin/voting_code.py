@@ -11,17 +11,17 @@ from typing import Annotated
 import msgspec
 from falcon.asgi import Request
 
-from ...ledger.format.base64url import b64
-from ...ledger.format.frame import frame, read_u64, u64
-from ...projections.elections import queries
-from ...projections.roll import code_keys
-from ...voting.codes import login_of_key, sign_in_message
-from ...voting.cryptography.ed25519 import is_signed
-from ...voting.drafts.documents import decode_draft
-from ..plumbing.describe import route
-from ..plumbing.fields import AccessToken, RollMember, TokenLifetime, TokenType
-from ..plumbing.parse import B64, Input, Nothing, doc
-from ..plumbing.problems import Refused
+from ....ledger.format.base64url import b64
+from ....ledger.format.frame import frame, read_u64, u64
+from ....projections.elections import queries
+from ....projections.roll import code_keys
+from ....voting.codes import login_of_key, sign_in_message
+from ....voting.cryptography.ed25519 import is_signed
+from ....voting.drafts.documents import decode_draft
+from ...plumbing.describe import route
+from ...plumbing.fields import AccessToken, RollMember, TokenLifetime, TokenType
+from ...plumbing.parse import B64, Input, Nothing, doc
+from ...plumbing.problems import Refused
 from .auth import AccountRoutes
 
 LASTS_S = 300

@@ -5,15 +5,15 @@ from typing import Annotated
 import msgspec
 from falcon.asgi import Request, Response
 
-from ...mail.address import normal_address
-from ...mail.letter import Language, choose_language
-from ..plumbing.describe import SECOND_STEP_REFUSALS, route
-from ..plumbing.fields import AccessToken, DeviceToken, MailedChallenge, SignInElection, TokenLifetime, TokenType
-from ..plumbing.parse import B64, Input, Text, doc, matching
-from ..services import Routes, Services
-from .accounts import Accounts, Asking, User
-from .codes import Asked
-from .tokens import login_of
+from ....mail.address import normal_address
+from ....mail.letter import Language, choose_language
+from ...actions.accounts import Accounts, Asking, User
+from ...plumbing.describe import SECOND_STEP_REFUSALS, route
+from ...plumbing.fields import AccessToken, DeviceToken, MailedChallenge, SignInElection, TokenLifetime, TokenType
+from ...plumbing.parse import B64, Input, Text, doc, matching
+from ...services import Routes, Services
+from ...signin.codes import Asked
+from ...signin.tokens import login_of
 
 Code = Annotated[str, matching(r"^(\d{6}|\d{12})$", "6 or 12 digits")]
 EXAMPLE = {"email": "ada@example.org", "password": "seven quiet herons wade"}

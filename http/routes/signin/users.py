@@ -6,14 +6,14 @@ from typing import Annotated
 import msgspec
 from falcon.asgi import Request, Response
 
-from ...mail.address import normal_address
-from ...projections.elections import queries
-from ...voting.definitions.moment import to_time
-from ..actions.erasing import erase_person
-from ..plumbing.describe import route
-from ..plumbing.parse import B64, Input, Text, doc
-from ..plumbing.problems import Refused
-from ..views.erasure import ErasurePreview, FoundPeople, erasure_preview, found_people
+from ....mail.address import normal_address
+from ....projections.elections import queries
+from ....voting.definitions.moment import to_time
+from ...actions.erasing import erase_person
+from ...plumbing.describe import route
+from ...plumbing.parse import B64, Input, Text, doc
+from ...plumbing.problems import Refused
+from ...views.erasure import ErasurePreview, FoundPeople, erasure_preview, found_people
 from .auth import AccountRoutes
 
 _REFUSALS = "UnknownUser OnActiveRoll RollChanged AccountChanged RecordsKept MalformedCommand"

@@ -11,11 +11,11 @@ import msgspec
 from msgspec.inspect import Field, Metadata, StructType, type_info
 
 from ...voting.counting import METHODS
+from ..plumbing.describe import KEY, SECOND_STEP_HEADER, Body, Media, Operation, route
+from ..plumbing.limits import RATE_HEADERS
+from ..plumbing.parse import B64, CSV, JSON, OCTETS, PDF, TEXT, XLSX, b64_pattern
+from ..plumbing.problems import MEDIA_TYPE, REFUSALS, Problem
 from ..services import Routes, Services
-from .describe import KEY, SECOND_STEP_HEADER, Body, Media, Operation, route
-from .limits import RATE_HEADERS
-from .parse import B64, CSV, JSON, OCTETS, PDF, TEXT, XLSX, b64_pattern
-from .problems import MEDIA_TYPE, REFUSALS, Problem
 from .rule_types import rule_types
 from .sections import sections
 from .tour_answers import TOUR_ANSWERS

@@ -8,11 +8,11 @@ from typing import Annotated
 import msgspec
 from falcon.asgi import Request
 
-from ...ledger.format.frame import u64
-from ..actions.personal_links import require_link_owner
-from ..plumbing.describe import route
-from ..plumbing.fields import AccessToken, TokenLifetime, TokenType
-from ..plumbing.parse import B64, Input, Text, doc
+from ....ledger.format.frame import u64
+from ...actions.personal_links import require_link_owner
+from ...plumbing.describe import route
+from ...plumbing.fields import AccessToken, TokenLifetime, TokenType
+from ...plumbing.parse import B64, Input, Text, doc
 from .auth import AccountRoutes
 
 

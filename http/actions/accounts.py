@@ -24,17 +24,17 @@ from ...projections.elections.committee import COMMITTEE
 from ...voting import commands as c
 from ...voting.election.accounts import ROLES
 from ...voting.events import PasswordChanged
-from ..actions.trial_cluster import LocalState
 from ..plumbing.limits import HELD, RETRY_AFTER_S, too_many
 from ..plumbing.parse import B64, one_of
 from ..plumbing.problems import Refused
 from ..plumbing.proxies import is_from_inside, peer_of
 from ..services import Services, derive_id
-from .access import erased
-from .codes import ENTER, RESET, Asked, Asker, Pending, Use, wrong_code
-from .passwords import check_strength, prehash
-from .provider import RETURN_PATH
-from .tokens import login_of
+from ..signin.access import erased
+from ..signin.codes import ENTER, RESET, Asked, Asker, Pending, Use, wrong_code
+from ..signin.passwords import check_strength, prehash
+from ..signin.provider import RETURN_PATH
+from ..signin.tokens import login_of
+from .trial_cluster import LocalState
 
 log = logging.getLogger("ballot.auth")
 

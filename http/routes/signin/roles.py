@@ -8,17 +8,17 @@ import msgspec
 from falcon.asgi import Request
 from redis.exceptions import RedisError
 
-from ...mail.address import normal_address
-from ...mail.letter import Kind, choose_language
-from ...projections.accounts import people
-from ...projections.elections import queries
-from ...voting import commands as c
-from ...voting.election.accounts import ROLES
-from ..plumbing.describe import route
-from ..plumbing.parse import B64, Input, Text, doc, one_of
-from ..plumbing.problems import Refused
-from ..services import derive_id
-from .accounts import User
+from ....mail.address import normal_address
+from ....mail.letter import Kind, choose_language
+from ....projections.accounts import people
+from ....projections.elections import queries
+from ....voting import commands as c
+from ....voting.election.accounts import ROLES
+from ...actions.accounts import User
+from ...plumbing.describe import route
+from ...plumbing.parse import B64, Input, Text, doc, one_of
+from ...plumbing.problems import Refused
+from ...services import derive_id
 from .auth import AccountRoutes
 
 WELCOMES: dict[str, tuple[Kind, str]] = {"organiser": ("organiser_role", "manage"), "admin": ("admin_role", "ops")}

@@ -8,7 +8,7 @@ import re
 from collections.abc import Sequence
 from typing import TypedDict
 
-from .describe import Operation
+from ..plumbing.describe import Operation
 
 TOUR = (
     *("register", "verifyCode", "login", "me", "draftElection", "addToRoll", "openElection", "election"),

@@ -6,11 +6,11 @@ from typing import Annotated
 import msgspec
 from falcon.asgi import Request
 
-from ...projections.elections.trustee_links import TrusteeLink, trustee_links
-from ..plumbing.describe import route
-from ..plumbing.fields import AccessToken, TokenLifetime, TokenType
-from ..plumbing.parse import B64, doc
-from ..plumbing.problems import Refused
+from ....projections.elections.trustee_links import TrusteeLink, trustee_links
+from ...plumbing.describe import route
+from ...plumbing.fields import AccessToken, TokenLifetime, TokenType
+from ...plumbing.parse import B64, doc
+from ...plumbing.problems import Refused
 from .auth import AccountRoutes
 from .personal_link import PersonalLink
 

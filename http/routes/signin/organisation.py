@@ -13,19 +13,19 @@ from urllib.parse import urlsplit
 import msgspec
 from falcon.asgi import Request, Response
 
-from ...ledger.store.vault import VaultError
-from ..plumbing.describe import SECOND_STEP_REFUSALS, route
-from ..plumbing.limits import Gate
-from ..plumbing.parse import B64, Input, Text, doc
-from ..plumbing.problems import Refused
-from ..services import Services
-from .attempt import Attempt, down, expired, failed
+from ....ledger.store.vault import VaultError
+from ...plumbing.describe import SECOND_STEP_REFUSALS, route
+from ...plumbing.limits import Gate
+from ...plumbing.parse import B64, Input, Text, doc
+from ...plumbing.problems import Refused
+from ...services import Services
+from ...signin.attempt import Attempt, down, expired, failed
+from ...signin.codes import AGAIN_S
+from ...signin.provider import RETURN_PATH, OpenIdProvider
 from .auth import AccountRoutes, TokenSet, language_of
-from .codes import AGAIN_S
-from .provider import RETURN_PATH, OpenIdProvider
 
 if TYPE_CHECKING:
-    from .openid import OpenId
+    from ...signin.openid import OpenId
 
 log = logging.getLogger("ballot.auth")
 
@@ -163,6 +163,6 @@ class Organisation(AccountRoutes):
 
 def _client_of(provider: OpenIdProvider) -> "OpenId":
     """Its libraries take a fifth of a worker's start, so a server without a provider does not load them."""
-    from .openid import OpenId
+    from ...signin.openid import OpenId
 
     return OpenId(provider)

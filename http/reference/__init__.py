@@ -1,0 +1,1 @@
+"""Makes the API's OpenAPI document from the routes' descriptions and types."""
