@@ -40,7 +40,7 @@ def main(seconds: int) -> None:
         start_s = processor_s(machine.process.pid)
         time.sleep(seconds)
         used_s = processor_s(machine.process.pid) - start_s
-        scrub = ledger_status(node_settings(machine.folder, machine.folder.config())).get("scrub")
+        scrub = ledger_status(node_settings(machine.folder, machine.folder.config())).scrub
     click.echo(f"{used_s:.1f} processor seconds in {seconds} seconds; the last scrub: {scrub}")
 
 

@@ -15,6 +15,7 @@ import msgspec
 from .causes import Grounds
 from .errors import Unavailable
 from .peers.wire import FrameProtocol
+from .status import NodeStatus, parse_status
 
 CONNECT_TIMEOUT_S = 1.0
 # Longer than any limit of the ledger process: only one that hangs takes so long.
@@ -64,6 +65,14 @@ def _answer_of(said: Any) -> Answer:
     if isinstance(said, str):
         raise Unavailable(said)
     return msgspec.convert(said, Answer)
+
+
+def _require_status(answer: object) -> NodeStatus:
+    """Raises Unavailable, because a malformed status counts as no answer."""
+    status = parse_status(answer)
+    if status is None:
+        raise Unavailable("the node's status cannot be read")
+    return status
 
 
 class LedgerClient:
@@ -155,17 +164,25 @@ class LedgerClient:
         """Orders a change of members in the name of this node's operator. Raises Unavailable."""
         return _answer_of(await self.call("order", [order, timeout_s]))
 
-    async def status(self) -> dict[str, Any]:
-        """Role, term, indexes, peers and clock of this node."""
-        return cast(dict[str, Any], await self.call("status"))
-
     async def accept_clock(self) -> int:
         """The operator's word that the machine's clock is right: see `Node.accept_clock`. Raises Unavailable."""
         return cast(int, await self.call("accept_clock"))
 
-    async def status_of(self, node: int) -> dict[str, Any]:
-        """The status of any node, asked through this one. Raises Unavailable."""
-        return cast(dict[str, Any], await self.ask(node, "status"))
+    async def status(self) -> NodeStatus:
+        """Returns this node's status. Raises Unavailable."""
+        return _require_status(await self.call("status"))
+
+    async def status_of(self, node: int) -> NodeStatus:
+        """Returns the status of any node, asked through this one. Raises Unavailable."""
+        return _require_status(await self.ask(node, "status"))
+
+    async def status_within(self, timeout_s: float, node: int | None = None) -> NodeStatus | None:
+        """Returns the status of `node`, by default of this one, or None if it gives none in time."""
+        try:
+            async with asyncio.timeout(timeout_s):
+                return await (self.status() if node is None else self.status_of(node))
+        except (Unavailable, TimeoutError):
+            return None
 
     async def ask(self, node: int, topic: str, body: Any = None) -> Any:
         """Asks any node, through this one, for one of its `Node.answers`. Raises Unavailable."""

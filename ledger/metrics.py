@@ -3,7 +3,7 @@
 import shutil
 import time
 from collections.abc import Callable, Iterator
-from typing import Any, Protocol
+from typing import Protocol
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
@@ -15,6 +15,7 @@ from .commands.queue import CommandQueue
 from .peers.transport import Transport
 from .raft.core import LEADER, RaftCore
 from .settings import NodeSettings
+from .status import ScrubStatus
 from .store.applier import Applier
 from .store.notes import Notes
 
@@ -35,7 +36,7 @@ class Measured(Protocol):
     queue: CommandQueue
     version: ClusterVersion
     alerts: dict[str, Callable[[], str]]
-    scrub_status: Callable[[], dict[str, Any]]
+    scrub_status: Callable[[], ScrubStatus]
 
 
 class NodeMetrics(Collector):
@@ -152,8 +153,8 @@ class NodeMetrics(Collector):
             alerts.add_metric([name], bool(alert()))
         yield alerts
         scrub = self._node.scrub_status()
-        yield _gauge("scrub_clean_timestamp_seconds", "The last clean scrub, 0 if none.", scrub["clean_at"] or 0)
-        yield _gauge("scrub_clean_index", "The newest entry that the last clean scrub covered.", scrub["index"])
+        yield _gauge("scrub_clean_timestamp_seconds", "The last clean scrub, 0 if none.", scrub.clean_at or 0)
+        yield _gauge("scrub_clean_index", "The newest entry that the last clean scrub covered.", scrub.index)
         usage = shutil.disk_usage(self._node.settings.state_file.parent)
         yield _gauge("disk_free_bytes", "Free where this node keeps its state file.", usage.free)
         yield _gauge("disk_size_bytes", "The size of that file system.", usage.total)

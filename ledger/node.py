@@ -47,6 +47,7 @@ from .settings import NodeSettings
 from .signing.cosign import Cosigner
 from .signing.signed_heads import SignedHeads
 from .stall import StallWatch
+from .status import ScrubStatus
 from .store.applier import Applier
 from .store.damage import CORRUPTION, LogDamaged, StorageDamaged, damaged_database
 from .store.notes import Notes
@@ -99,7 +100,7 @@ class Node:
         self.damage = ""  # Why the tables cannot be trusted. Then the node only replicates and signs the log.
         self.distrusted = asyncio.Event()  # Set when damage is found while the node runs.
         self.alerts: dict[str, Callable[[], str]] = {"tables": lambda: self.damage}  # Each returns "" if all is well.
-        self.scrub_status: Callable[[], dict[str, Any]] = lambda: {"clean_at": None, "index": 0, "findings": []}
+        self.scrub_status: Callable[[], ScrubStatus] = ScrubStatus
         self.scrub: Callable[[], Awaitable[None]]  # Runs a pass of the scrub, and waits for its end.
         self.core: RaftCore
         self.parts: PrivateParts

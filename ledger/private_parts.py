@@ -19,6 +19,7 @@ from .format.entry import Entry, EntryError, parse
 from .peers.transport import PeerLost, Transport
 from .raft.core import RaftCore
 from .raft.messages import Append, Message
+from .status import parse_status
 from .store.damage import LogDamaged, PartLost
 from .store.table import MAX_READ_BYTES, MAX_READ_ENTRIES, LogTable, bare_indexes
 
@@ -215,8 +216,8 @@ class PrivateParts:
         for peer, answer in zip(peers, answers, strict=True):
             if isinstance(answer, BaseException):
                 self._silent[peer] = now + SILENT_S
-            elif isinstance(answer, dict) and type(answer.get("applied")) is int:
-                self._applied[peer] = answer["applied"]
+            elif status := parse_status(answer):
+                self._applied[peer] = status.applied
         return answers
 
 

@@ -10,8 +10,9 @@ import socket
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
+from msgspec import to_builtins
 from msgspec.structs import astuple
 
 from .client import Answer
@@ -27,6 +28,7 @@ from .node import Node
 from .peers.transport import PeerLost
 from .peers.wire import FrameProtocol
 from .raft.messages import NotLeader
+from .status import ClockStatus, NodeStatus, RaftRole
 from .store.damage import LogDamaged, StorageDamaged
 
 log = logging.getLogger("ballot.rpc")
@@ -40,9 +42,15 @@ Method = Callable[[Any], Awaitable[Any]]
 
 
 class RpcServer:
-    """`restart()` ends the ledger process in order, and starts it again."""
+    """`restart()` ends the ledger process in order, and starts it again. `unacknowledged_forks()` returns ids."""
 
-    def __init__(self, node: Node, restart: Callable[[], None] = lambda: None) -> None:
+    def __init__(
+        self,
+        node: Node,
+        restart: Callable[[], None] = lambda: None,
+        unacknowledged_forks: Callable[[], list[bytes]] = list,
+    ) -> None:
+        self._unacknowledged_forks = unacknowledged_forks
         self._start_again = restart
         self._node = node
         self._run_id = os.urandom(8).hex()  # A stored counter would start again when the node is emptied.
@@ -166,48 +174,50 @@ class RpcServer:
             raise Unavailable("recorded, but a majority has not signed a checkpoint yet: try again")
         return tuple(await self._inclusion([entry.index, size_of(note)]))
 
-    async def _status(self, _: Any) -> dict[str, Any]:
+    async def _status(self, _: Any) -> Any:
         node = self._node
         core, clock = node.core, node.clock
-        return {
-            "node": core.node,
-            "origin": node.membership.origin,
-            "member": node.members.is_member(core.log, node.applier.applied, core.leader),
-            "damage": node.damage,
-            "alerts": {name: found for name, alert in node.alerts.items() if (found := alert())},
-            "scrub": node.scrub_status(),
-            "run_id": self._run_id,
-            "role": core.role,
-            "abstains": core.abstains,
-            "leader": core.leader,
-            "term": core.term,
-            "commit": core.commit,
-            "last": core.log.last_index,
-            "durable": core.log.durable,
-            "writes": core.writes,
-            "appends": node.transport.appends,
-            "fetched_parts": node.parts.fetched,
-            "applied": node.applier.applied,
-            "checkpoint": node.notes.newest_size,
-            "voters": list(core.log.conf.voters),
-            "learners": list(core.log.conf.learners),
-            "members_since": core.log.conf_index,
-            "highest_node": node.members.current.highest_id,
-            "version": VERSION,
-            "cluster_version": node.version.current,
-            "versions": {str(member): version for member, version in node.version.members().items()},
-            "connected": node.transport.connected(),
-            "match": {peer: p.match for peer, p in core.leadership.peers.items()} if core.leadership else {},
-            "waits_for": core.leadership.pace.waits_for if core.leadership else 0,
-            "clock": {
-                "now_us": clock.now_us(),
-                "correction_us": clock.correction_us,
-                "synchronised": clock.synchronised,
-                "jump_us": node.machine_clock.jump_us,
-                "ahead_us": node.ahead_us,
-                "offsets": {peer: [s.offset_us, s.round_trip_us] for peer, s in clock.offsets().items()},
-            },
-        }
+        status = NodeStatus(
+            node=core.node,
+            origin=node.membership.origin,
+            member=node.members.is_member(core.log, node.applier.applied, core.leader),
+            damage=node.damage,
+            alerts={name: found for name, alert in node.alerts.items() if (found := alert())},
+            unacknowledged_forks=[fork.hex() for fork in self._unacknowledged_forks()],
+            scrub=node.scrub_status(),
+            run_id=self._run_id,
+            role=cast(RaftRole, core.role),
+            abstains=core.abstains,
+            leader=core.leader,
+            term=core.term,
+            commit=core.commit,
+            last=core.log.last_index,
+            durable=core.log.durable,
+            writes=core.writes,
+            appends=node.transport.appends,
+            fetched_parts=node.parts.fetched,
+            applied=node.applier.applied,
+            checkpoint=node.notes.newest_size,
+            voters=list(core.log.conf.voters),
+            learners=list(core.log.conf.learners),
+            members_since=core.log.conf_index,
+            highest_node=node.members.current.highest_id,
+            version=VERSION,
+            cluster_version=node.version.current,
+            versions={str(member): version for member, version in node.version.members().items()},
+            connected=node.transport.connected(),
+            match={peer: p.match for peer, p in core.leadership.peers.items()} if core.leadership else {},
+            waits_for=core.leadership.pace.waits_for if core.leadership else 0,
+            clock=ClockStatus(
+                now_us=clock.now_us(),
+                correction_us=clock.correction_us,
+                synchronised=clock.synchronised,
+                jump_us=node.machine_clock.jump_us,
+                ahead_us=node.ahead_us,
+                offsets={peer: (s.offset_us, s.round_trip_us) for peer, s in clock.offsets().items()},
+            ),
+        )
+        return to_builtins(status)
 
     async def _public_keys(self, _: Any) -> list[bytes]:
         """Ed25519 and RSA, for the node that is about to add this one."""

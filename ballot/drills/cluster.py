@@ -170,8 +170,8 @@ class DrillCluster:
         """The number of the node that leads. Raises NoAnswer."""
 
         async def look() -> int | None:
-            leader = int((await self.ledger.status())["leader"])
-            if leader in (0, other_than) or (await self.ledger.status_of(leader))["role"] != "leader":
+            leader = (await self.ledger.status()).leader
+            if leader in (0, other_than) or (await self.ledger.status_of(leader)).role != "leader":
                 return None
             return leader
 

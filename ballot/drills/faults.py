@@ -84,7 +84,7 @@ async def failover(cluster: DrillCluster, record: Recorder) -> None:
         voters, believed = await cluster.opened(4)
     with record.step("who leads") as step:
         victim = await _victim(cluster)
-        step.saw = f"node {victim}, in term {(await cluster.ledger.status())['term']}"
+        step.saw = f"node {victim}, in term {(await cluster.ledger.status()).term}"
     load = Load(cluster, believed, voters)
     action, how = ("hand-over", "made to hand over") if cluster.parts.gently else ("end", "ended as by a crash")
     with record.step(f"ballots are cast at all nodes without a pause, and the leader is {how}") as step:
@@ -110,7 +110,7 @@ async def failover(cluster: DrillCluster, record: Recorder) -> None:
 
 async def _victim(cluster: DrillCluster) -> int:
     """The leader. If it is this node, another one must lead first: the drill would end with it."""
-    expect(len((await cluster.ledger.status())["voters"]) >= 3, "with fewer than three voters there is no failover")
+    expect(len((await cluster.ledger.status()).voters) >= 3, "with fewer than three voters there is no failover")
     leader = await cluster.leader()
     if leader == cluster.parts.node and not cluster.parts.gently:
         await cluster.ledger.drill(leader, "hand-over")
@@ -196,12 +196,12 @@ class Load:
 
 async def clock_skew(cluster: DrillCluster, record: Recorder) -> None:
     with record.step("the nodes' clocks, as measured on heartbeats") as step:
-        expect(len((await cluster.ledger.status())["voters"]) >= 3, "with fewer than three voters nobody can be right")
+        expect(len((await cluster.ledger.status()).voters) >= 3, "with fewer than three voters nobody can be right")
         corrections = await _corrections(cluster)
         record.measured |= {f"node_{node}_correction_us": us for node, us in corrections.items()}
         step.saw = ", ".join(f"node {node}: {us} us" for node, us in corrections.items())
         expect(max(map(abs, corrections.values())) <= BOUND_US, f"a clock is out of bound: {step.saw}")
-    first = (await cluster.ledger.status())["last"] + 1
+    first = (await cluster.ledger.status()).last + 1
     with record.step("entries are recorded") as step:
         step.saw = f"{await _record_entries(cluster)} entries"
     leader = await cluster.leader()
@@ -227,9 +227,9 @@ async def clock_skew(cluster: DrillCluster, record: Recorder) -> None:
 async def _corrections(cluster: DrillCluster) -> dict[int, int]:
     found = {}
     for node in cluster.numbers:
-        clock = (await cluster.ledger.status_of(node))["clock"]
-        expect(clock["synchronised"], f"node {node} has not agreed on a time with a majority")
-        found[node] = int(clock["correction_us"])
+        clock = (await cluster.ledger.status_of(node)).clock
+        expect(clock.synchronised, f"node {node} has not agreed on a time with a majority")
+        found[node] = clock.correction_us
     return found
 
 
@@ -243,7 +243,7 @@ async def _record_entries(cluster: DrillCluster, count: int = 5) -> int:
 async def _times(cluster: DrillCluster, first: int) -> list[int]:
     """The times of all entries from `first` on, from this node's public log."""
     place = cluster.numbers.index(cluster.parts.node)
-    last = (await cluster.ledger.status())["applied"]
+    last = (await cluster.ledger.status()).applied
     times: list[int] = []
     while first <= last:
         path = f"/api/ledger/entries?from={first}&to={last}"

@@ -61,14 +61,14 @@ class Drills:
             raise NotNow("DrillRunning", "a drill runs already")
         async with self._running:
             status = await self._parts.ledger.status()
-            if not status["member"]:
+            if not status.member:
                 raise NotNow("NotAMember", "this node is no member of the cluster: run drills on one that is")
             real = [title for title in await self._open_titles() if not title.startswith(TITLE)]
             if real and not force:
                 detail = f"{len(real)} elections are open, {real[0]!r} among them: `ballot drill --force` runs anyway"
                 raise NotNow("ElectionRunning", detail)
             parts = replace(self._parts, gently=gently)
-            return await self._run(drill, Recorder(name, self._tell), parts, [*status["voters"], *status["learners"]])
+            return await self._run(drill, Recorder(name, self._tell), parts, [*status.voters, *status.learners])
 
     async def _run(self, drill: Drill, record: Recorder, parts: Parts, members: Sequence[int]) -> DrillResult:
         log.warning("a drill begins", extra={"drill": record.drill})

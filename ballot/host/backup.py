@@ -81,7 +81,7 @@ def server_time(folder: HostFolder, config: HostConfig) -> datetime:
     """The time without a jump that the node has not followed. People take the latest date for the newest backup."""
     jump_us = 0
     with suppress(HostError, *NO_ANSWER):
-        jump_us = ledger_status(node_settings(folder, config))["clock"].get("jump_us", 0)
+        jump_us = ledger_status(node_settings(folder, config)).clock.jump_us
     return datetime.now(UTC) - timedelta(microseconds=jump_us)
 
 

@@ -12,11 +12,12 @@ from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from email.utils import parseaddr
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import dns.exception
 import dns.resolver
 
+from ..ledger.status import ClockStatus
 from ..local.programs import EmbeddedError, postgres_version, redis_program
 from ..mail.inbox import BadImapUrl, imap_inbox
 from ..mail.smtp import BadSmtpUrl, SmtpMailer, own_name, smtp_mailer
@@ -311,8 +312,7 @@ def time_server() -> str:
     return "a time server sets it"
 
 
-def kept_time(clock: Mapping[str, Any]) -> None:
-    """`clock` is from the ledger's status."""
+def kept_time(clock: ClockStatus) -> None:
     if found := trouble(clock):
         raise HostError(
             f"{found}: see that `date` shows the right time, and if this stays run `ballot host clock --accept`"

@@ -101,7 +101,7 @@ def _certificate(folder: HostFolder, config: HostConfig, now: datetime) -> str:
 def _clock(folder: HostFolder, config: HostConfig) -> str:
     if is_running(folder):
         with suppress(*health.NO_ANSWER):  # The line about the server says so.
-            checks.kept_time(health.ledger_status(node_settings(folder, config))["clock"])
+            checks.kept_time(health.ledger_status(node_settings(folder, config)).clock)
     return checks.time_server()
 
 

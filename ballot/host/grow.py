@@ -16,7 +16,7 @@ from ..keys.make import RECORD_FILE, node_record, origin_of, write_record
 from ..ledger.client import LedgerClient
 from ..ledger.errors import Unavailable
 from ..ledger.format.members import NodeRecord
-from ..ledger.members.status import PeerStatus
+from ..ledger.status import NodeStatus
 from ..node.operator import OperatorError, add_node, remove_node
 from .config import ClusterHost, HostConfig, HostError, HostFolder, replace_file
 from .join_file import invitation_of, write_invitation
@@ -57,11 +57,11 @@ class Growth:
         for invitation in self._folder.path.glob("*.join"):
             invitation.unlink()
 
-    def _settled_status(self) -> PeerStatus:
+    def _settled_status(self) -> NodeStatus:
         polls = 0
         while True:
-            status = PeerStatus.of(self._persist(partial(self._ask, self._config.node, "status")))
-            if 2 * len(status.present & status.voters) <= len(status.voters):
+            status = self._persist(self._status)
+            if 2 * len(status.present.intersection(status.voters)) <= len(status.voters):
                 self._say_once(NO_MAJORITY)
                 polls = 0
             elif status.present == status.members or polls == MISSING_POLLS:
@@ -69,7 +69,7 @@ class Growth:
             polls += 1
             time.sleep(POLL_S)
 
-    def _invite(self, staying: dict[str, int], missing: list[str], status: PeerStatus) -> HostConfig:
+    def _invite(self, staying: dict[str, int], missing: list[str], status: NodeStatus) -> HostConfig:
         """Writes a file for each missing host that has none yet."""
         folder = self._folder
         invited = {
@@ -94,7 +94,7 @@ class Growth:
                 self._say_once(f"On {name}, run `ballot host grow {config.name} {missing[0]}`.")
         return config
 
-    def _follow(self, staying: dict[str, int], missing: list[str], status: PeerStatus) -> HostConfig:
+    def _follow(self, staying: dict[str, int], missing: list[str], status: NodeStatus) -> HostConfig:
         """Waits until the oldest host has invited the missing ones, and trusts the certificates that it trusts."""
         oldest = min(staying, key=staying.__getitem__)
         lost = {host.node for host in self._config.known_hosts if host.node <= status.highest_node}
@@ -107,7 +107,7 @@ class Growth:
             self._say_once(f"On {oldest}, run `ballot host grow {self._config.name} {missing[0]}`. Waiting ...")
             time.sleep(POLL_S)
 
-    def _change_members(self, config: HostConfig, status: PeerStatus) -> None:
+    def _change_members(self, config: HostConfig, status: NodeStatus) -> None:
         """Nothing changes until all new hosts answer: of two nodes, neither may fail."""
         new = sorted((host for host in config.hosts if host.node not in status.voters), key=lambda host: host.node)
         records = [self._persist(partial(self._record_of, host)) for host in new]
@@ -129,6 +129,13 @@ class Growth:
 
     def _add(self, record: NodeRecord, address: str) -> None:
         asyncio.run(add_node(self._settings, record, address, CATCH_UP_S, self._say_once))
+
+    def _status(self) -> NodeStatus:
+        async def ask() -> NodeStatus:
+            with closing(LedgerClient(self._settings.socket)) as client:
+                return await client.status()
+
+        return asyncio.run(ask())
 
     def _ask(self, node: int, topic: str) -> Any:
         async def ask() -> Any:

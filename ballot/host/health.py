@@ -7,7 +7,6 @@ import socket
 import ssl
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, suppress
-from typing import Any
 
 import psycopg
 from redis import RedisError
@@ -16,7 +15,8 @@ from ..http.views.host import FULL_BYTES
 from ..ledger.client import LedgerClient
 from ..ledger.errors import Unavailable
 from ..ledger.members.overview import member_summaries
-from ..ledger.members.status import MemberSummary, PeerStatus
+from ..ledger.members.summary import MemberSummary
+from ..ledger.status import NodeStatus
 from ..local.logins import LOGIN_REDIS
 from ..node.config import Settings
 from ..redis_clients import make_blocking_redis
@@ -29,17 +29,17 @@ STARTING_S = 900.0
 NO_ANSWER = (OSError, psycopg.Error, RedisError, Unavailable, http.client.HTTPException)
 
 
-def ledger_status(settings: Settings) -> dict[str, Any]:
+def ledger_status(settings: Settings) -> NodeStatus:
     """Raises Unavailable, TimeoutError."""
 
-    async def ask() -> dict[str, Any]:
+    async def ask() -> NodeStatus:
         with closing(LedgerClient(settings.socket)) as client:
             return await asyncio.wait_for(client.status(), TIMEOUT_S)
 
     return asyncio.run(ask())
 
 
-def cluster_status(settings: Settings) -> tuple[PeerStatus, list[MemberSummary]]:
+def cluster_status(settings: Settings) -> tuple[NodeStatus, list[MemberSummary]]:
     """Returns whom this node knows, and how each of them is. Raises Unavailable, TimeoutError."""
     status = ledger_status(settings)
 
@@ -47,7 +47,7 @@ def cluster_status(settings: Settings) -> tuple[PeerStatus, list[MemberSummary]]
         with closing(LedgerClient(settings.socket)) as client:
             return await member_summaries(client, status)
 
-    return PeerStatus.of(status), asyncio.run(ask())
+    return status, asyncio.run(ask())
 
 
 def _ask_postgres(settings: Settings) -> None:
@@ -109,7 +109,7 @@ def site(folder: HostFolder, settings: Settings, answered: Mapping[str, bool]) -
     with suppress(*NO_ANSWER):
         if _http_status(settings, "/api/_diag/ready") == http.HTTPStatus.OK:
             return
-        if damage := ledger_status(settings)["damage"]:
+        if damage := ledger_status(settings).damage:
             raise HostError(damage)
     raise HostError(f"the node cannot serve: node{settings.node}/node.log in {folder.path} says why")
 

@@ -4,7 +4,8 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
-from ..ledger.members.status import MemberSummary, PeerStatus
+from ..ledger.members.summary import MemberSummary
+from ..ledger.status import NodeStatus
 from .config import ClusterHost, HostConfig, HostError
 
 REMEDY = (
@@ -13,7 +14,7 @@ REMEDY = (
 )
 
 
-def check_hosts(config: HostConfig, status: PeerStatus, members: Sequence[MemberSummary] = ()) -> str:
+def check_hosts(config: HostConfig, status: NodeStatus, members: Sequence[MemberSummary] = ()) -> str:
     """Raises HostError unless the cluster can lose a host. Other checks report forks, and this host's own faults."""
     names = {host.node: host.name for host in config.known_hosts}
     if status.missing:
@@ -33,7 +34,7 @@ def check_hosts(config: HostConfig, status: PeerStatus, members: Sequence[Member
     return f"all {len(status.voters)} answer"
 
 
-def staying_nodes(names: Sequence[str], status: PeerStatus, dialled: Mapping[int, str]) -> dict[str, int]:
+def staying_nodes(names: Sequence[str], status: NodeStatus, dialled: Mapping[int, str]) -> dict[str, int]:
     """The members that answer, by name. `dialled` has the names of this node's peers.
 
     Raises HostError if `names` leaves one of them out.
@@ -44,7 +45,7 @@ def staying_nodes(names: Sequence[str], status: PeerStatus, dialled: Mapping[int
     return staying
 
 
-def with_hosts(config: HostConfig, others: Mapping[str, int], status: PeerStatus) -> HostConfig:
+def with_hosts(config: HostConfig, others: Mapping[str, int], status: NodeStatus) -> HostConfig:
     """The settings of a cluster with these other nodes, by name. A new host takes the place of the one that it
     replaces, so the first stays the first. Only Redis moves to a host that is running, so that people can sign in.
     """

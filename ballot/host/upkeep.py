@@ -268,10 +268,10 @@ class Upkeep:
         if time.monotonic() > self._clock_set_at + TIME_SERVER_S / 2 and not checks.is_clock_unset():
             self._clock_set_at = time.monotonic()
         try:
-            clock = health.ledger_status(self._servers.node.settings)["clock"]
+            clock = health.ledger_status(self._servers.node.settings).clock
         except health.NO_ANSWER:
             return
-        was_ahead, self._is_clock_ahead = self._is_clock_ahead, clock.get("jump_us", 0) > 0
+        was_ahead, self._is_clock_ahead = self._is_clock_ahead, clock.jump_us > 0
         if was_ahead and not self._is_clock_ahead and (redis := self._servers.pids().get("Redis")):
             os.kill(redis, signal.SIGTERM)  # The limits that it began to count meanwhile would last for weeks.
         with self.findings.minding("clock"):
@@ -282,7 +282,7 @@ class Upkeep:
     def _mind_database(self) -> None:
         """Damaged tables are left out: they are reported as the reason why the site is down."""
         with suppress(*health.NO_ANSWER):
-            alerts = health.ledger_status(self._servers.node.settings).get("alerts", {})
+            alerts = dict(health.ledger_status(self._servers.node.settings).alerts)
             self.findings.note("fork", alerts.pop("fork", ""))  # Another alarm that is raised must not hide it.
             self.findings.note("database", "\n\n".join(found for name, found in alerts.items() if name != "tables"))
 

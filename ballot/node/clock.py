@@ -1,10 +1,8 @@
 """What is wrong with a node's time, and the operator's word that the machine's clock is right."""
 
 import time
-from collections.abc import Mapping
 from contextlib import closing
 from datetime import timedelta
-from typing import Any
 
 import psycopg
 from babel.dates import format_timedelta
@@ -12,6 +10,7 @@ from babel.dates import format_timedelta
 from ..ledger.client import LedgerClient
 from ..ledger.format.base64url import b64
 from ..ledger.machine_clock import LARGE_JUMP_US
+from ..ledger.status import ClockStatus
 from ..projections.db.rows import column
 from .config import Settings
 from .operator import OperatorError
@@ -19,20 +18,20 @@ from .operator import OperatorError
 _OPEN_TOO_EARLY = "select election from elections where status = 'open' and opens_us > %b"
 
 
-def trouble(clock: Mapping[str, Any]) -> str:
+def trouble(clock: ClockStatus) -> str:
     """One sentence about the `clock` of a node's status, or nothing if all is well."""
-    if jump_us := clock.get("jump_us", 0):
+    if jump_us := clock.jump_us:
         way = "ahead" if jump_us > 0 else "back"
         return f"the machine's clock jumped {_length(jump_us)} {way}, and the server counts on from the time before"
-    if ahead_us := clock.get("ahead_us", 0):
+    if ahead_us := clock.ahead_us:
         return f"the log is dated {_length(ahead_us)} ahead of the clock, so no election can close before then"
     return ""
 
 
-async def read(settings: Settings) -> Mapping[str, Any]:
+async def read(settings: Settings) -> ClockStatus:
     """The `clock` of this node's status. Raises Unavailable."""
     with closing(LedgerClient(settings.socket)) as client:
-        return dict((await client.status())["clock"])
+        return (await client.status()).clock
 
 
 async def accept(settings: Settings) -> str:
@@ -42,9 +41,9 @@ async def accept(settings: Settings) -> str:
     """
     with closing(LedgerClient(settings.socket)) as client:
         status = await client.status()
-        if not trouble(status["clock"]):
+        if not trouble(status.clock):
             return "the server follows the machine's clock already"
-        if len(status["voters"]) > 1:
+        if len(status.voters) > 1:
             raise OperatorError("several nodes take their time from the majority, and cannot set their log back")
         await _require_none_open_too_early(settings)
         index = await client.accept_clock()

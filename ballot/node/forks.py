@@ -1,6 +1,5 @@
 """Lets the operator acknowledge a fork of the log."""
 
-import re
 from contextlib import closing
 
 from psycopg import AsyncConnection
@@ -17,12 +16,12 @@ async def acknowledge_fork(settings: Settings, name: str) -> list[str]:
     """Ends the alarm about the fork with this id, and returns what to print. Raises OperatorError, Unavailable."""
     with closing(LedgerClient(settings.socket)) as client:
         status = await client.status()
-    if status["damage"]:
+    if status.damage:
         raise OperatorError("this node does not serve: run this command on another one")
     async with await AsyncConnection.connect(settings.dsn, autocommit=True) as connection:
         forks = [row for row in await read_forks(connection) if row.fork.hex() == name]
         elections = await affected_elections(connection, forks)
-    if not forks and name not in re.findall(r"[0-9a-f]{64}", status["alerts"].get("fork", "")):
+    if not forks and name not in status.unacknowledged_forks:
         raise OperatorError("this node knows no such fork: copy the command from `ballot status`")
     index = await record(settings, AcknowledgeFork(bytes.fromhex(name)))
     if elections:

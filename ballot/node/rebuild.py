@@ -50,7 +50,7 @@ def rebuild_node(settings: Settings) -> str:
 async def _rebuild(settings: Settings, progress: Progress) -> str:
     with closing(LedgerClient(settings.socket)) as ledger:
         vault = settings.vault()
-        if await _status(ledger):
+        if await ledger.status_within(STATUS_TIMEOUT_S):
             require_migrated(settings.dsn)
             vault.repair = ledger.repair
         else:
@@ -58,8 +58,8 @@ async def _rebuild(settings: Settings, progress: Progress) -> str:
         await require_room(settings.dsn, settings.state)
         async with Rebuild.begin(settings.dsn, vault) as rebuild:
             applied = await rebuild.replay(progress)
-            status = await _status(ledger)
-            if rebuild.loss and status and not status["damage"]:  # The old tables still have what that part said.
+            status = await ledger.status_within(STATUS_TIMEOUT_S)
+            if rebuild.loss and status and not status.damage:  # The old tables still have what that part said.
                 raise rebuild.loss
             if rebuild.loss and not status and settings.peers:
                 raise RebuildRefused(_NEEDS_PEERS)
@@ -76,25 +76,18 @@ async def _let_node_finish(settings: Settings, ledger: LedgerClient) -> None:
     try:
         async with asyncio.timeout(RESTART_TIMEOUT_S):
             await finish_by_restart(settings.dsn, lambda: ledger.call("restart"))
-            while not (status := await _status(ledger)):  # noqa: ASYNC110 Another process is starting.
+            while not (status := await ledger.status_within(STATUS_TIMEOUT_S)):  # noqa: ASYNC110 It starts anew.
                 await asyncio.sleep(POLL_S)
     except TimeoutError:
         raise RebuildError("the node has not started again: its log says why") from None
-    if status["damage"]:
-        raise RebuildError(status["damage"])
-    if status["scrub"]["findings"] and (findings := (await ledger.scrub(settings.node))["findings"]):
+    if status.damage:
+        raise RebuildError(status.damage)
+    if status.scrub and status.scrub.findings and (findings := (await ledger.scrub(settings.node))["findings"]):
         raise RebuildError(f"the tables are rebuilt, but {findings[0]}")
     with suppress(TimeoutError):
         async with asyncio.timeout(CONNECTING_S):
-            while not (await _status(ledger)).get("leader"):  # noqa: ASYNC110
+            while not (status := await ledger.status_within(STATUS_TIMEOUT_S)) or not status.leader:  # noqa: ASYNC110
                 await asyncio.sleep(POLL_S)
-
-
-async def _status(ledger: LedgerClient) -> dict[str, Any]:
-    """Empty if the ledger process does not answer."""
-    with suppress(Unavailable, TimeoutError):
-        return await asyncio.wait_for(ledger.status(), STATUS_TIMEOUT_S)
-    return {}
 
 
 @contextmanager

@@ -89,7 +89,8 @@ async def _run(settings: Settings) -> bool:
         loop.add_signal_handler(number, asked_to_end.set)
     node_settings = settings.node_settings()
     node = Node(node_settings, ElectionMachine(settings.dsn, node_settings.vault))
-    rpc = RpcServer(node, asked_to_restart.set)
+    forks = ForkReporting(node, settings.dsn)
+    rpc = RpcServer(node, asked_to_restart.set, forks.unacknowledged_ids)
     watch = TableWatch(settings.dsn, node_settings.vault, node.machine)
     with _noticing_loss(node, asked_to_end):
         node.damage = await watch.damage()
@@ -110,7 +111,6 @@ async def _run(settings: Settings) -> bool:
     node.spawn(saved_usage.run())
     private_tables = [name for name, table in TABLES.items() if table.scope is Scope.NODES]
     purger = Purger(settings.dsn, private_tables, settings.state, settings.purge_s)
-    forks = ForkReporting(node, settings.dsn)
     node.watchers += [watch.notice, scrubber.notice, purger.notice, notifying.notice, forks.notice]
     node.watchers += [duty.notice for duty in (*common, *of_schemes)]
     node.alerts |= {"skipped": watch.skipped, "purge": lambda: purger.overdue, "fork": forks.alert}

@@ -8,9 +8,8 @@ import click
 import msgspec
 
 from ..ledger.client import LedgerClient
-from ..ledger.errors import Unavailable
 from ..ledger.members.overview import member_summaries
-from ..ledger.members.status import MemberSummary, summary_of
+from ..ledger.members.summary import MemberSummary, summary_of
 from ..replay.terminal import say
 from .config import Settings, settings_or_exit
 
@@ -39,10 +38,9 @@ def status(as_json: bool) -> None:
 
 async def _ask(settings: Settings) -> list[MemberSummary]:
     with closing(LedgerClient(settings.socket)) as client:
-        try:
-            return await member_summaries(client, await asyncio.wait_for(client.status(), TIMEOUT_S))
-        except (Unavailable, TimeoutError):
-            return [summary_of(settings.node, None, voter=True)]
+        if own_status := await client.status_within(TIMEOUT_S):
+            return await member_summaries(client, own_status)
+    return [summary_of(settings.node, None, voter=True)]
 
 
 def problems_of(members: Sequence[MemberSummary]) -> Iterator[str]:

@@ -90,9 +90,9 @@ async def _watch(client: LedgerClient, last: int, advance: Advance) -> tuple[flo
     durable = 0.0
     while True:
         status, now = await client.status(), time.monotonic()
-        if not durable and status["durable"] >= last:
+        if not durable and status.durable >= last:
             durable = now
-        advance(status["applied"])
-        if status["applied"] >= last:
+        advance(status.applied)
+        if status.applied >= last:
             return durable, now
         await asyncio.sleep(0.02)

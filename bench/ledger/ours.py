@@ -49,15 +49,15 @@ class Ledger:
         return name, (await self.clients[client % len(self.clients)].submit(data, tables=False)).index
 
     async def last_index(self) -> int:
-        return max([int((await client.status())["last"]) for client in self.clients])
+        return max([(await client.status()).last for client in self.clients])
 
     async def counters(self) -> dict[str, float]:
         """Of the whole cluster, but `entries` are those of one log."""
         statuses, nodes = [await client.status() for client in self.clients], self.cluster.nodes
         return {
-            "entries": max(status["last"] for status in statuses),
-            "writes": sum(status["writes"] for status in statuses),
-            "appends": sum(status["appends"] for status in statuses),
+            "entries": max(status.last for status in statuses),
+            "writes": sum(status.writes for status in statuses),
+            "appends": sum(status.appends for status in statuses),
             "ledger_cpu_s": cpu_s(node.ledger_pid for node in nodes),
             "postgres_cpu_s": cpu_s(node.postgres.pid for node in nodes),
         }
@@ -67,7 +67,7 @@ class Ledger:
 
         async def has_applied() -> bool:
             with suppress(Unavailable):
-                return bool((await status(node))["applied"] >= index)
+                return (await status(node)).applied >= index
             return False
 
         await until(has_applied)

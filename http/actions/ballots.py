@@ -93,7 +93,7 @@ async def lines_await_upgrade(services: Services, draft: ElectionDraft) -> bool:
     if not any(map(has_nominee_line, draft.questions, draft.nominees or ())):
         return False
     status = await services.deps.ledger.status()
-    return bool(status["cluster_version"] < NOMINEE_LINES_SINCE)
+    return status.cluster_version < NOMINEE_LINES_SINCE
 
 
 async def _as_all_nodes_can_count(services: Services, draft: ElectionDraft) -> ElectionDraft:
@@ -102,4 +102,4 @@ async def _as_all_nodes_can_count(services: Services, draft: ElectionDraft) -> E
     if earlier == draft or draft.way:
         return draft
     status = await services.deps.ledger.status()
-    return earlier if status["cluster_version"] < HALF_SUFFICES_SINCE else draft
+    return earlier if status.cluster_version < HALF_SUFFICES_SINCE else draft

@@ -5,12 +5,12 @@ import logging
 import sys
 from collections.abc import Callable
 from time import monotonic
-from typing import Any
 
 from falcon.asgi import Request, Response
 
 from ...ledger.client import LedgerClient
 from ...ledger.errors import Unavailable
+from ...ledger.status import NodeStatus
 from .problems import Refused
 
 log = logging.getLogger("ballot.http")
@@ -38,7 +38,7 @@ class Position:
         self.member = True
         self._damage = ""
         self._rejoining = ""
-        self._status: dict[str, Any] = {}
+        self._status: NodeStatus | None = None
         self.is_ledger_gone = False
         self.on_restart: list[Callable[[], None]] = []  # Called when the ledger process is new, as after a rebuild.
 
@@ -74,14 +74,15 @@ class Position:
         try:
             async with asyncio.timeout(STATUS_TIMEOUT_S):
                 status = await self._ledger.status()
-            self.note(status["applied"])
-            self.member, self.is_ledger_gone = status["member"], False
-            if status.get("run_id") != self._status.get("run_id"):
+            self.note(status.applied)
+            self.member = status.member
+            self.is_ledger_gone = False
+            if self._status is None or status.run_id != self._status.run_id:
                 for listener in self.on_restart:
                     listener()
             self._status = status
-            self._damage = status.get("damage", "")
-            self._rejoining = status.get("alerts", {}).get("rejoining", "")
+            self._damage = status.damage
+            self._rejoining = status.alerts.get("rejoining", "")
         except (Unavailable, TimeoutError) as error:
             self.is_ledger_gone = isinstance(error, Unavailable)
             log.debug("no status from the ledger process", extra={"reason": str(error)})
@@ -89,7 +90,7 @@ class Position:
     def was_removed(self, node: int) -> bool:
         """Numbers only rise, so a lower one that no member has was removed."""
         status = self._status
-        return node <= status.get("highest_node", -1) and node not in (*status["voters"], *status["learners"])
+        return status is not None and node <= status.highest_node and node not in status.members
 
     def require_member(self) -> None:
         """Raises Refused(NotAMember) if this node was removed: its data is old. Raises Unavailable if it is wrong."""

@@ -14,7 +14,8 @@ from redis.exceptions import RedisError
 from ...drills.report import DrillResult
 from ...ledger.errors import Unavailable
 from ...ledger.members.overview import STATUS_TIMEOUT_S, member_summaries
-from ...ledger.members.status import FAULT_WORDS, Fault, MemberSummary, RaftRole
+from ...ledger.members.summary import FAULT_WORDS, Fault, MemberSummary
+from ...ledger.status import NodeStatus, RaftRole
 from ...projections.elections import queries
 from ..plumbing.describe import Media, Operation, Who, route
 from ..plumbing.fields import NodeNumber, RaftTerm
@@ -107,8 +108,14 @@ def _faults(members: Sequence[MemberSummary]) -> dict[str, Fault]:
     return {str(member.node): member.fault for member in members if member.voter and member.fault}
 
 
+def _health(word: str, status: NodeStatus) -> Health:
+    return Health(
+        word, status.node, status.role, status.leader, status.term, status.commit, status.applied, status.member
+    )
+
+
 class Diagnosis(Routes):
-    async def _status(self) -> dict[str, Any]:
+    async def _status(self) -> NodeStatus:
         """Raises Unavailable."""
         try:
             async with asyncio.timeout(STATUS_TIMEOUT_S):
@@ -116,20 +123,20 @@ class Diagnosis(Routes):
         except TimeoutError as error:
             raise Unavailable("this node's ledger process does not answer") from error
 
-    async def _members(self, status: dict[str, Any]) -> list[MemberSummary]:
+    async def _members(self, status: NodeStatus) -> list[MemberSummary]:
         return await member_summaries(self._services.deps.ledger, status)
 
-    async def _readiness(self, status: dict[str, Any]) -> Health:
-        if not status["leader"]:
+    async def _readiness(self, status: NodeStatus) -> Health:
+        if not status.leader:
             raise Refused("Unavailable", "no leader is known")
         if not self._services.database.is_busy:  # A gateway would drop a node whose answer waits behind the voters.
             await self._ask(queries.applied)
-        return msgspec.convert({**status, "status": "ready"}, Health)
+        return _health("ready", status)
 
     @route("GET /api/_diag/health", "anyone", current=False)
     async def health(self) -> Health:
         """Whether this node lives."""
-        return msgspec.convert({**await self._status(), "status": "ok"}, Health)
+        return _health("ok", await self._status())
 
     @route("GET /api/_diag/ready", "anyone")
     async def ready(self) -> Health:
@@ -167,15 +174,28 @@ class Diagnosis(Routes):
     async def node(self) -> NodeView:
         """This node in detail."""
         mutex, position = self._services.mutex.state(), self._services.position.index
-        return NodeView(self._settings.node, self._settings.issuer, mutex, position, await self._status())
+        return NodeView(
+            self._settings.node, self._settings.issuer, mutex, position, msgspec.to_builtins(await self._status())
+        )
 
     @route("GET /api/_diag/cluster", "admin", current=False)
     async def cluster(self) -> ClusterView:
         """What this node knows of the others."""
         status = await self._status()
-        status["match"] = {str(peer): index for peer, index in status["match"].items()}
         members = await self._members(status)
-        return msgspec.convert({**status, "members": members, "faults": _faults(members)}, ClusterView)
+        return ClusterView(
+            node=status.node,
+            leader=status.leader,
+            term=status.term,
+            voters=status.voters,
+            learners=status.learners,
+            connected=status.connected,
+            match={str(peer): index for peer, index in status.match.items()},
+            cluster_version=status.cluster_version,
+            versions=status.versions,
+            faults=_faults(members),
+            members=members,
+        )
 
     @route(
         "GET /api/_diag/events",
@@ -198,7 +218,8 @@ class Diagnosis(Routes):
         async for _ in moments(req):
             yield None
             status = await self._status()
-            for event in changes.told(status["applied"], cluster=msgspec.convert(status, ClusterEvent)):
+            cluster = msgspec.convert(status, ClusterEvent, from_attributes=True)
+            for event in changes.told(status.applied, cluster=cluster):
                 yield event
 
     @route("GET /api/_diag/locks", "admin", current=False)
@@ -215,9 +236,9 @@ class Diagnosis(Routes):
     @route("GET /api/_diag/clock", "admin", current=False)
     async def clock(self) -> ClockView:
         """This node's clock beside the others'."""
-        clock = (await self._status())["clock"]
-        clock["offsets"] = {str(peer): offset for peer, offset in clock["offsets"].items()}
-        return msgspec.convert(clock, ClockView)
+        clock = (await self._status()).clock
+        offsets = {str(peer): list(sample) for peer, sample in clock.offsets.items()}
+        return ClockView(clock.now_us, clock.correction_us, clock.synchronised, offsets, clock.jump_us, clock.ahead_us)
 
     @route("GET /api/_diag/mailbox", "admin", "NoMailbox", current=False)
     async def mailbox(self) -> Mailbox:

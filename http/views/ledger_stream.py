@@ -56,10 +56,10 @@ class Feed:
             await services.position.refresh()
             services.position.require_member()
             status = await services.deps.ledger.status()
-            if status["checkpoint"] != self._last:
-                self._last = min(status["checkpoint"], await services.peek(event_index.last_indexed))
+            if status.checkpoint != self._last:
+                self._last = min(status.checkpoint, await services.peek(event_index.last_indexed))
                 services.position.note(self._last)  # No event is sent before its effect on access is known.
-            self._has_leader = bool(status["leader"])
+            self._has_leader = bool(status.leader)
             self._looked_at = monotonic()
 
     async def _read(self, selection: Selection, position: int) -> LedgerEvents:

@@ -117,7 +117,7 @@ async def motion_list(services: Services, user: bytes, meeting: bytes) -> Motion
             visible_ids = await _known_members(connection, services, meeting, user)
             excluded = {vote: members & visible_ids for vote, members in excluded.items()}
     by_question = {(contest.vote, number): contest for contest in contests for number in contest.numbers}
-    is_upgraded = bool(contests) and (await services.deps.ledger.status())["cluster_version"] >= DirectContests.since
+    is_upgraded = bool(contests) and (await services.deps.ledger.status()).cluster_version >= DirectContests.since
     views = MotionList([], [])
     for place, vote in enumerate(votes):
         members = [B64(member) for member in sorted(excluded.get(vote.election, ()))]

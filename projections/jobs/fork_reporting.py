@@ -44,10 +44,16 @@ class ForkReporting:
 
     def alert(self) -> str:
         """Describes the forks that are not acknowledged, or returns nothing."""
+        return ". ".join(map(_alarm, self._unacknowledged()))
+
+    def unacknowledged_ids(self) -> list[bytes]:
+        return [row.fork for row in self._unacknowledged()]
+
+    def _unacknowledged(self) -> list[RecordedFork]:
         rows = self._rows or []
         acknowledged_ids = {row.fork for row in rows if row.is_acknowledged}
         forks = [*rows, *(RecordedFork(fork.id, fork.index) for fork in self._unrecorded())]
-        return ". ".join(_alarm(fork) for fork in forks if fork.fork not in acknowledged_ids)
+        return [fork for fork in forks if fork.fork not in acknowledged_ids]
 
     async def run(self) -> None:
         while True:

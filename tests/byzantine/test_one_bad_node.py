@@ -184,13 +184,13 @@ async def told(town: Town) -> None:
     """Each frame of the table, under the dishonest node's certificate, to the leader."""
     stolen, leading = town.cluster.nodes[BAD - 1].settings.node_settings().tls, town.cluster.nodes[1]
     context = stolen.context(server=False)
-    term = (await town.status(2))["term"]
+    term = (await town.status(2)).term
 
     async def is_refused(name: str, before: int) -> bool:
         """It is sent again and again: another connection may replace this one, and the leader may change."""
         said, make = FRAMES[name]
         await lead(town, 2)
-        message = make(BAD, 2, (await town.status(2))["term"])
+        message = make(BAD, 2, (await town.status(2)).term)
         with suppress(OSError):
             _, writer = await asyncio.open_connection(*leading.settings.listen, ssl=context, server_hostname="node-2")
             writer.write(pack([0, encode(message) if isinstance(message, Message) else message, []]))
@@ -200,7 +200,7 @@ async def told(town: Town) -> None:
 
     for name, (said, _) in FRAMES.items():
         await until(partial(is_refused, name, leading.log.read_text().count(said)))
-    assert (await town.status(2))["term"] < term + 100
+    assert (await town.status(2)).term < term + 100
 
 
 async def appended(town: Town, scene: Target) -> dict[int, str]:
@@ -297,7 +297,7 @@ async def test_no_node_makes_itself_the_majority(town: Town, kind: str) -> None:
     await town.account()
     await town.caught_up()
     for node in (1, 2, 3):
-        assert (await town.status(node))["voters"] == [1, 2, 3]
+        assert (await town.status(node)).voters == [1, 2, 3]
 
 
 async def test_whoever_leaves_takes_nobody_else_along(town: Town) -> None:
@@ -379,5 +379,5 @@ async def test_a_leader_that_does_not_close_on_time_loses_the_lead_and_cannot_ta
     watching = Organiser(voter.account.api)
     await watching.wait_for(election, ["tallied"], PATIENCE_S)
     assert (await watching.results(election))["tally"]["ballots"] == {"published": 1, "valid": 1, "invalid": 0}
-    assert (await town.status(BAD))["term"] > (await town.status(2))["term"], "it goes on trying"
+    assert (await town.status(BAD)).term > (await town.status(2)).term, "it goes on trying"
     assert 'ballot_ledger_disputes_total{of="leader"} 1.0' in await scrape(town, 2)

@@ -86,7 +86,7 @@ async def alarm_of(node):
             return True
         with closing(node.client()) as client, suppress(Unavailable):
             alarms.extend((await client.scrub(node.number))["findings"])
-            alarms.append((await client.status())["damage"])
+            alarms.append((await client.status()).damage)
         return bool(alarms)
 
     await until(has_answered)

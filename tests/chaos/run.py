@@ -124,7 +124,8 @@ class _Run:
         async def role(number: int) -> str:
             try:
                 async with asyncio.timeout(0.5):
-                    return str((await self._town.status(number)).get("role", ""))
+                    status = await self._town.status(number)
+                    return status.role if status else ""
             except TimeoutError:
                 return ""
 

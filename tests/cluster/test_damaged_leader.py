@@ -32,7 +32,7 @@ async def empty_the_caches(town):
 
 async def check_alarm_and_rebuild(town, node, table):
     async def is_damaged():
-        return table in (await town.status(node.number))["damage"]
+        return table in (await town.status(node.number)).damage
 
     await until(is_damaged)
     assert (await ballot_at(node, "node", "rebuild"))[0] == 0

@@ -55,7 +55,7 @@ async def test_ballots_survive_when_one_of_their_two_copies_is_emptied_while_the
 
     await until_it_says(trio, emptied, "ready", f"waits for an answer from node {leader.number}")
     await until_it_says(trio, lagging, "health", "precandidate")
-    assert (await trio.status(emptied.number))["term"] == 0
+    assert (await trio.status(emptied.number)).term == 0
     answer = await trio.ask("GET", "/api/_diag/cluster", admin, node=emptied.number - 1)
     assert answer.status == 503, "its empty tables do not show that she is no admin"
 
@@ -182,9 +182,9 @@ async def test_a_leader_that_has_lost_the_row_of_a_ballot_publishes_no_board(tri
     leader, *_ = await leader_first(trio)
     assert tamper(leader, f"delete from casts where cast_at = {casts[2]}")
     await trio.counted(election.id)
-    assert "casts" in (await trio.status(leader.number))["damage"]
+    assert "casts" in (await trio.status(leader.number)).damage
     assert (await ballot_at(leader, "node", "rebuild"))[0] == 0
-    assert (await trio.status(leader.number))["leader"]
+    assert (await trio.status(leader.number)).leader
     await until_all_are_sound(trio)
     assert (await trio.audit()).passed
 

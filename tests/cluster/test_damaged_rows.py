@@ -74,13 +74,13 @@ async def test_the_scrub_stops_a_node_with_a_lost_ruling_and_a_rebuild_repairs_a
     [finding] = (await scrub(node))["findings"]
     assert "rulings" in finding
     # The node's periodic check may have found the loss first, and words it differently.
-    damage = (await status(node))["damage"]
+    damage = (await status(node)).damage
     assert damage == finding or re.search(r"the table rulings lacks what entry \d+ \(RulingMade\) recorded", damage)
     await check_alarm(server, "ballot node rebuild")
-    assert (await status(node))["scrub"]["clean_at"] == report["clean_at"] > 0
+    assert (await status(node)).scrub.clean_at == report["clean_at"] > 0
     await rebuild(server)
     assert await vote.results() == truth
-    assert (await status(node))["alerts"] == {}
+    assert (await status(node)).alerts == {}
 
 
 @pytest.mark.extended
@@ -94,7 +94,7 @@ async def test_a_changed_entry_and_a_lost_part_are_named_and_stop_no_other_elect
     node.kill_ledger()
     node.start_ledger()
     await asyncio.to_thread(server.cluster.wait_ready)
-    assert finding in (await status(node))["alerts"].values()
+    assert finding in (await status(node)).alerts.values()
     assert winners(await (await counted_vote(server)).results()) == [["Pear"]]
     flip(node, "ledger_entry", "public", index)
 

@@ -58,13 +58,13 @@ async def test_a_leader_killed_between_commit_and_answer_leaves_the_retry_the_sa
     leader = await town.leader()
     node = town.cluster.nodes[leader - 1]
     follower = next(other for other in (1, 2, 3) if other != leader)
-    before = (await town.status(leader))["last"]
+    before = (await town.status(leader)).last
     casting = asyncio.ensure_future(town.ask("POST", "/api/votes", body=body, node=leader - 1))
     # Not any entry will do: the nodes offer new keys meanwhile.
     query = "select from ledger_entry where kind = 'BallotCast' and index > %s and index <= %s"
     with psycopg.connect(town.cluster.nodes[follower - 1].settings.dsn, autocommit=True) as connection:
         async with asyncio.timeout(PATIENCE_S):
-            while not connection.execute(query, (before, (await town.status(follower))["commit"])).rowcount:
+            while not connection.execute(query, (before, (await town.status(follower)).commit)).rowcount:
                 pass
     node.kill_ledger()
     try:

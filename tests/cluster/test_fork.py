@@ -20,7 +20,7 @@ def trio():
 
 async def until_stranded(node):
     async def is_stranded():
-        return "stranded" in (await status(node))["alerts"]
+        return "stranded" in (await status(node)).alerts
 
     await answers(node)
     await until(is_stranded)
@@ -59,7 +59,7 @@ async def test_the_survivors_go_on_with_evidence_and_the_witness_keeps_the_lost_
         node.kill_ledger()
     witness.start_ledger()
     await answers(witness)
-    assert "stranded" in (await status(witness))["alerts"], "it must remember, because it cannot ask a majority"
+    assert "stranded" in (await status(witness)).alerts, "it must remember, because it cannot ask a majority"
     survivors[0].start_ledger()
     assert "--discard-evidence" in await refused(witness, "rebuild")
 

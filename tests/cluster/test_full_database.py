@@ -86,5 +86,5 @@ async def test_a_node_starts_once_while_connections_become_free(node):
         await until(lambda: WAITING in node.log.read_text())
     await until(lambda: count_sessions(node) == LEDGER_CONNECTIONS)  # Raise it when you add a job.
     with closing(node.client()) as client:
-        assert not (await client.status())["damage"]
+        assert not (await client.status()).damage
     assert "starting again" not in node.log.read_text()

@@ -38,14 +38,14 @@ async def test_an_election_goes_on_although_an_earlier_one_is_damaged(server):
     for page, damage in damages.items():
         tamper(node, damage)
         assert (await server.ask("GET", f"{path}/{page}", server.organiser_account)).status == 503
-    alerts = (await server.status(1))["alerts"]
+    alerts = (await server.status(1)).alerts
     assert f"entry {entries['TallyPublished']} " in alerts["log"]
     assert f"entry {entries['VotersAdded']} " in alerts["private"]
     assert "restore a backup" in await refused(node, "resync")
     await counted_election(server)
 
     async def is_part_back():
-        return "private" not in (await server.status(1))["alerts"]
+        return "private" not in (await server.status(1)).alerts
 
     for damage in damages.values():
         tamper(node, damage)

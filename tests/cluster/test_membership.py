@@ -49,7 +49,7 @@ async def test_a_node_joins_and_the_old_leader_leaves_while_people_register(thre
         said = await add(three, others[0], newcomer)
         assert said.startswith(f"node {newcomer.number} is a learner")
         assert f"node {newcomer.number} is a voter" in said
-        assert (await status(newcomer))["voters"] == [node.number for node in three.nodes]
+        assert (await status(newcomer)).voters == [node.number for node in three.nodes]
         assert "run this on another node" in await refused(first, "remove", str(first.number)), "though it leads"
         assert "no longer a member" in await remove(three, others[0], first)
         before = len(load.acknowledged)
@@ -67,7 +67,7 @@ async def test_a_node_joins_and_the_old_leader_leaves_while_people_register(thre
     assert len(set(load.acknowledged)) == len(load.acknowledged)
     assert set(load.acknowledged) <= {index for index, _ in log}
     for node in three.nodes:
-        assert set((await status(node))["voters"]) == {one.number for one in three.nodes}
+        assert set((await status(node)).voters) == {one.number for one in three.nodes}
         await checkpoint_covers(node, load.acknowledged[-1])
         every_checkpoint_is_by_the_members_of_its_time(node)
     await those_who_are_left_stand_in_for_each_other(three)
@@ -77,10 +77,10 @@ async def test_a_node_joins_and_the_old_leader_leaves_while_people_register(thre
 
 async def knows_that_it_was_removed(node: ClusterNode) -> None:
     async def it_does() -> bool:
-        return not (await status(node))["member"]
+        return not (await status(node)).member
 
     await until(it_does)
-    assert (await status(node))["leader"] == 0
+    assert (await status(node)).leader == 0
 
 
 async def those_who_are_left_stand_in_for_each_other(three: Cluster) -> None:

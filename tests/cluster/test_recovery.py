@@ -45,7 +45,7 @@ NEVER_ANSWERED = registration(10**9)
 
 
 async def audited(node: ClusterNode) -> Report:
-    applied = (await status(node))["applied"]
+    applied = (await status(node)).applied
     async with await psycopg.AsyncConnection.connect(node.settings.dsn, autocommit=True) as connection:
         data = b"".join([piece async for piece in stream_export(lambda: nullcontext(connection), applied)])
     return audit(read_export(io.BytesIO(data)), workers=1)
@@ -76,7 +76,7 @@ async def records_alone(leader: ClusterNode, others: list[ClusterNode]) -> int:
 
     async def is_recorded(by_all: bool) -> bool:
         state = await status(leader)
-        return bool(state["last"] == state["commit"]) == by_all
+        return (state.last == state.commit) == by_all
 
     await until(lambda: is_recorded(True))
     hung = [pid for node in others for pid in with_descendants(node.postgres.pid)]
@@ -91,7 +91,7 @@ async def records_alone(leader: ClusterNode, others: list[ClusterNode]) -> int:
             node.kill_ledger()
     finally:
         send(hung, SIGCONT)
-    return int((await status(leader))["last"])
+    return int((await status(leader)).last)
 
 
 async def is_refused(survivor: ClusterNode, reason: str) -> None:
@@ -143,7 +143,7 @@ def test_a_survivor_goes_on_alone_and_new_nodes_join_it() -> None:
         log = await logs_agree(cluster.nodes)
         assert set(acknowledged) <= {index for index, _ in log}
         for node in cluster.nodes:
-            assert (await status(node))["voters"] == [survivor.number, 4, 5]
+            assert (await status(node)).voters == [survivor.number, 4, 5]
             await checkpoint_covers(node, last + 1)
             every_checkpoint_is_by_the_members_of_its_time(node)
             report = await audited(node)

@@ -48,7 +48,7 @@ async def resync(node, *options):
 
 async def check_rejoined(cluster, node):
     async def is_sound():
-        return not (await status(node))["alerts"]
+        return not (await status(node)).alerts
 
     await answers(node)
     await until(is_sound)
@@ -78,10 +78,10 @@ async def test_a_leader_with_a_gap_names_it_and_lets_another_node_serve_the_foll
     lagging.start_ledger()
 
     async def names_gap():
-        return f"entry {gap} " in (await status(damaged))["damage"]
+        return f"entry {gap} " in (await status(damaged)).damage
 
     await until(names_gap)
-    assert "`ballot node resync`" in (await status(damaged))["damage"]
+    assert "`ballot node resync`" in (await status(damaged)).damage
     assert f"node {sound.number} does not answer" in await refused(damaged, "resync")
     sound.start_ledger()
     await register(lagging)

@@ -36,7 +36,7 @@ async def test_receipts_verify_while_all_founding_nodes_are_replaced_one_after_a
     first = await fresh_receipt(voter, election, 0, 0)
     for old in list(town.cluster.nodes):
         newcomer = await replace_node(town, old)
-        applied = (await status(newcomer))["applied"]
+        applied = (await status(newcomer)).applied
         last = await fresh_receipt(voter, election, len(town.line.urls) - 1, applied)
     members = voter.log.trust.succession.members
     assert [node.id for node in members.nodes] == [node.number for node in town.cluster.nodes] == [4, 5, 6]

@@ -1,7 +1,7 @@
 """Which nodes a drill asks, and on which it runs at all."""
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any, cast
 
 import pytest
@@ -14,6 +14,8 @@ from ballot.drills.record import Failed, Recorder, expect
 from ballot.drills.report import DrillResult
 from ballot.drills.runner import Drills, NotNow
 from ballot.ledger.client import LedgerClient
+from ballot.ledger.status import NodeStatus
+from tests.support.node_status import node_status
 from tests.world.log import genesis, members
 
 URLS = {1: "http://one.example", 2: "http://two.example", 4: "http://four.example"}
@@ -21,9 +23,9 @@ URLS = {1: "http://one.example", 2: "http://two.example", 4: "http://four.exampl
 
 class Ledger:
     def __init__(self, **status: Any) -> None:
-        self._status = {"member": True, "voters": [1, 2], "learners": [4]} | status
+        self._status = node_status(**{"voters": [1, 2], "learners": [4]} | status)
 
-    async def status(self) -> Mapping[str, Any]:
+    async def status(self) -> NodeStatus:
         return self._status
 
 

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 from typing import Any, cast
 
 import pytest
+from msgspec import to_builtins
 
 from ballot.ledger import private_parts
 from ballot.ledger.decision import NewEvent
@@ -16,6 +17,7 @@ from ballot.ledger.raft.core import RaftCore
 from ballot.ledger.raft.messages import Append, Conf, Heartbeat
 from ballot.ledger.store.damage import PartLost
 from ballot.ledger.store.table import LogTable
+from tests.support.node_status import node_status
 from tests.support.peers import FakeLine
 from tests.support.waiting import until
 from tests.world.log import chain, notes
@@ -61,6 +63,10 @@ class Peers(FakeLine):
         return await answer(body) if callable(answer) else answer
 
 
+def status_at(applied):
+    return to_builtins(node_status(applied=applied))
+
+
 def node(peers: Peers, table: Table | None = None, *, commit: int = 1, signed: int = 0, voters: Any = (1, 2, 3)) -> Any:
     core = SimpleNamespace(node=1, commit=commit, log=SimpleNamespace(conf=Conf(voters)), belief=Belief())
     return PrivateParts(
@@ -80,18 +86,18 @@ def test_what_the_leader_says_to_be_recorded_already_is_taken_only_if_others_hav
 
 
 async def test_the_leaders_own_word_is_not_enough() -> None:
-    peers = Peers(status2={"applied": 99}, status3={"applied": 3})
+    peers = Peers(status2=status_at(99), status3=status_at(3))
     one = node(peers, signed=3)
     assert not one.admits(append(BARE))
     await until(lambda: one._asking.done())
     assert not one.admits(append(BARE))
-    peers.answers["status3"] = {"applied": 4}
+    peers.answers["status3"] = status_at(4)
     await until(lambda: one.admits(append(BARE)))
 
 
 async def test_a_leader_that_goes_on_with_what_nobody_else_has_is_not_followed(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(private_parts, "PATIENCE_S", 0.0)
-    one = node(Peers(status3={"applied": 3}))
+    one = node(Peers(status3=status_at(3)))
     heartbeat = Heartbeat(LEADER, 1, 1, 0, 0)
 
     def is_followed() -> bool:

@@ -159,7 +159,7 @@ async def _violations(nodes: Nodes, known: set[bytes], offered: set[bytes]) -> l
     """What of what was acknowledged is not recorded on every node, or is recorded otherwise than once."""
     found = []
     statuses = [await LedgerClient(node.settings.socket).status() for node in nodes.cluster.nodes]
-    last = max(status["commit"] for status in statuses)
+    last = max(status.commit for status in statuses)
     for node in nodes.cluster.nodes:
         client = LedgerClient(node.settings.socket)
         await client.wait(last, PATIENCE_S)

@@ -61,7 +61,7 @@ async def upgrade(cluster, node, users):
     others = [other for other in cluster.nodes if other is not node]
     await asyncio.gather(asyncio.to_thread(node.upgrade), users("elect", node, *others))
     await asyncio.to_thread(cluster.wait_ready)
-    assert (await status(node))["version"] == VERSION
+    assert (await status(node)).version == VERSION
 
 
 async def lead_with(cluster, wanted):
@@ -154,7 +154,7 @@ def test_a_new_format_waits_for_the_last_node_while_people_keep_working(cluster,
 
         await upgrade(cluster, second, users)
         await lead_with(cluster, first)
-        assert (await status(first))["version"] == VERSION_OF_0_5
+        assert (await status(first)).version == VERSION_OF_0_5
         await users("elect", second)
         await users("meet", second)
         await users("decide", second)
@@ -165,7 +165,7 @@ def test_a_new_format_waits_for_the_last_node_while_people_keep_working(cluster,
 
         await upgrade(cluster, first, users)
         await lead_with(cluster, first)
-        assert (await status(first))["cluster_version"] == VERSION_OF_0_5
+        assert (await status(first)).cluster_version == VERSION_OF_0_5
         await users("elect", third)
         await users("mix", third, first)
         await users("decide", third)
@@ -179,7 +179,7 @@ def test_a_new_format_waits_for_the_last_node_while_people_keep_working(cluster,
         await upgrade(cluster, third, users)
 
         async def all_know():
-            return [(await status(node))["cluster_version"] for node in cluster.nodes] == [VERSION] * 3
+            return [(await status(node)).cluster_version for node in cluster.nodes] == [VERSION] * 3
 
         await until(all_know)
         await users("nominate", *cluster.nodes)
@@ -208,7 +208,7 @@ async def damaged_leader_hands_over_and_is_rebuilt(cluster, users):
         connection.execute("truncate elections, offered_keys")
 
     async def has_stepped_back():
-        return "ballot node rebuild" in (await status(damaged))["damage"] and await leader_of(cluster) in others
+        return "ballot node rebuild" in (await status(damaged)).damage and await leader_of(cluster) in others
 
     damaged.kill_ledger()
     damaged.start_ledger()

@@ -48,7 +48,7 @@ async def lost_branch(town):
     lagging.kill_ledger()
     await town.leader()
     yield witness
-    commit = (await status(witness))["commit"]
+    commit = (await status(witness)).commit
     stored = "select least(max(size), (select commit from ledger_state)) from ledger_checkpoint"
     await until(lambda: query(witness, stored)[0][0] >= commit)
     witness.kill_ledger()

@@ -19,6 +19,7 @@ from ballot.ledger.errors import Unavailable
 from ballot.ledger.format.checkpoint import verify_note
 from ballot.ledger.format.entry import decode_map
 from ballot.ledger.format.members import CONF_KINDS, membership_of
+from ballot.ledger.status import NodeStatus
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.voting import commands as c
 from tests.support.postgres import prepare_databases
@@ -45,7 +46,7 @@ class LedgerNode(ClusterNode):
 
     async def _leader(self) -> int:
         try:
-            return int((await status(self))["leader"])
+            return int((await status(self)).leader)
         except Unavailable:
             return 0
 
@@ -122,7 +123,7 @@ async def loaded(*nodes: ClusterNode) -> AsyncIterator[Load]:
             await task
 
 
-async def status(node: ClusterNode) -> dict[str, Any]:
+async def status(node: ClusterNode) -> NodeStatus:
     client = node.client()
     try:
         return await client.status()
@@ -146,7 +147,7 @@ async def leader_of(cluster: Cluster) -> ClusterNode:
         while True:
             for node in cluster.nodes:
                 with suppress(Unavailable):
-                    if node.ledger_pid and (await status(node))["role"] == "leader":
+                    if node.ledger_pid and (await status(node)).role == "leader":
                         return node
             await asyncio.sleep(POLL_S)
 
@@ -207,7 +208,7 @@ async def remove(cluster: Cluster, at: ClusterNode, node: ClusterNode) -> str:
 
 async def ordered(cluster: Cluster, at: ClusterNode, *arguments: str) -> str:
     """Gives an order at node `at` last, once the operators of enough others gave it too."""
-    voters = (await status(at))["voters"]
+    voters = (await status(at)).voters
     others = [node for node in cluster.nodes if node is not at and node.number in voters and node.ledger_pid]
     others = [node for node in others if arguments != ("remove", str(node.number))]
     for other in others[: (len(voters) - 1) // 2]:
@@ -221,7 +222,7 @@ async def logs_agree(nodes: list[ClusterNode]) -> list[tuple[int, bytes]]:
 
     async def are_level() -> bool:
         found.clear()
-        found.update([(await status(node))["applied"] for node in nodes])
+        found.update([(await status(node)).applied for node in nodes])
         return len(found) == 1
 
     await until(are_level)
@@ -252,7 +253,7 @@ def every_checkpoint_is_by_the_members_of_its_time(node: ClusterNode) -> None:
 
 async def checkpoint_covers(node: ClusterNode, index: int) -> None:
     async def covers() -> bool:
-        return int((await status(node))["checkpoint"]) >= index
+        return int((await status(node)).checkpoint) >= index
 
     await until(covers)
 
@@ -279,7 +280,7 @@ def empty_volumes(node: ClusterNode) -> None:
 async def rejoins_when_emptied(cluster: Cluster, node: ClusterNode) -> None:
     async def has_rejoined() -> bool:
         state = await status(node)
-        return state["applied"] >= len(log) and not state["alerts"]
+        return state.applied >= len(log) and not state.alerts
 
     log = await logs_agree(cluster.nodes)
     await asyncio.to_thread(empty_volumes, node)

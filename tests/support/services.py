@@ -9,6 +9,7 @@ from typing import Any, TypeVar
 import pytest
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 from falcon.testing import Result, simulate_request
+from msgspec import to_builtins
 
 from ballot.http.app import create_app
 from ballot.http.deps import Deps, HttpSettings, make_pool
@@ -24,6 +25,7 @@ from ballot.mail.message import MailMessage
 from ballot.mail.transport import Delivery, MailSession
 from ballot.redis_clients import make_redis
 from ballot.schemes.blind.voting.ballot import cast_frame
+from tests.support.node_status import node_status
 
 OCTETS, JSON, TEXT = (
     {"Content-Type": media} for media in ("application/octet-stream", "application/json", "text/plain")
@@ -70,8 +72,8 @@ class StubLedger(LedgerClient):
         if method == "read_index" and not self.member:
             raise Unavailable("NotLeader")
         if method == "status":
-            place = {"term": 1, "commit": applied, "applied": applied}
-            return {"node": 1, "role": "leader", "leader": int(self.member), "member": self.member, **place}
+            status = node_status(leader=int(self.member), member=self.member, commit=applied, applied=applied)
+            return to_builtins(status)
         return b"" if method == "checkpoint" else applied
 
     async def submit(

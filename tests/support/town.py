@@ -34,6 +34,7 @@ from ballot.demo.crowd import Postbox
 from ballot.http.actions.trial_cluster import LocalState
 from ballot.ledger.format.base64url import b64
 from ballot.ledger.format.entry import Entry
+from ballot.ledger.status import NodeStatus
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.mail.letter import LANGUAGES, _subject
 from ballot.replay.audit.report import Report
@@ -264,7 +265,8 @@ class Town:
 
         async def are_there() -> bool:
             running = [node.number for node in self.cluster.nodes if node.ledger_pid]
-            return all([(await self.status(number)).get("applied", 0) >= index for number in running])
+            statuses = [await self.status(number) for number in running]
+            return all((status.applied if status else 0) >= index for status in statuses)
 
         await until(are_there)
 
@@ -288,7 +290,8 @@ class Town:
             index = self.organiser_account.api.index
             nodes = [node for node in self.cluster.nodes if node.ledger_pid]
             await asyncio.gather(*map(await_jobs, nodes))
-            return all([(await self.status(node.number)).get("last") == index for node in nodes])
+            statuses = [await self.status(node.number) for node in nodes]
+            return all(status and status.last == index for status in statuses)
 
         await until(is_quiet)
 
@@ -338,15 +341,10 @@ class Town:
         (folder / "organiser").unlink(missing_ok=True)
         return LocalState(folder).make_link()
 
-    async def status(self, number: int) -> dict[str, Any]:
-        """What node `number` says of itself, {} when it does not answer."""
-        client = self.cluster.nodes[number - 1].client()
-        try:
-            return await client.status()
-        except Exception:
-            return {}
-        finally:
-            client.close()
+    async def status(self, number: int) -> NodeStatus | None:
+        """Returns what node `number` says of itself, or None if it does not answer."""
+        with closing(self.cluster.nodes[number - 1].client()) as client:
+            return await client.status_within(PATIENCE_S)
 
     async def leader(self) -> int:
         """The number of the node that leads now."""
@@ -354,7 +352,7 @@ class Town:
 
         async def leads() -> bool:
             for node in self.cluster.nodes:
-                if (await self.status(node.number)).get("role") == "leader":
+                if (status := await self.status(node.number)) and status.role == "leader":
                     found.append(node.number)
             return bool(found)
 

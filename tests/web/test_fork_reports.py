@@ -40,7 +40,7 @@ async def raises_the_alarm(town, witness, survivor):
     """Starts the witness, and returns the command that the alarm names."""
 
     async def is_recorded():
-        alert = (await status(survivor))["alerts"].get("fork")
+        alert = (await status(survivor)).alerts.get("fork")
         return alert and "does not record" not in alert
 
     assert (await ballot_at(witness, "status"))[0] == 3

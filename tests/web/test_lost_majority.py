@@ -82,7 +82,7 @@ async def python_client_goes_on(town: Town, store: MemoryStore, accepted: str) -
 
     async def recovered_note() -> bytes:
         note = (await town.ask("GET", "/api/ledger/checkpoint")).body
-        return note if read_note(note).size >= (await town.status(1))["members_since"] else b""
+        return note if read_note(note).size >= (await town.status(1)).members_since else b""
 
     await until(recovered_note)
     note = await recovered_note()

@@ -12,6 +12,7 @@ from ...ledger.client import LedgerClient
 from ...ledger.errors import Unavailable
 from ...ledger.format.checkpoint import Checkpoint, CheckpointError, read_note
 from ...ledger.node import Node
+from ...ledger.status import NodeStatus
 from ...ledger.store.damage import CORRUPTION
 from ..config import Settings
 from .emptying import is_resyncing
@@ -23,8 +24,6 @@ _KEEP_A_COPY = (
     "It may hold the only proof of ballots that the others have lost. Keep a copy of its database, and then add "
     "--discard-evidence"
 )
-
-Status = Mapping[str, Any]
 
 
 class ResyncRefused(Exception):
@@ -45,15 +44,15 @@ async def answer_peer(node: Node, size: Any) -> tuple[bool, bytes]:
     return is_resyncing(node.settings.state_file.parent), root
 
 
-def other_voters(node: int, statuses: Mapping[int, Status], contacts: Collection[int]) -> list[int]:
+def other_voters(node: int, statuses: Mapping[int, NodeStatus], contacts: Collection[int]) -> list[int]:
     """Returns the other voters, if the emptied `node` could rejoin them. Raises ResyncRefused.
 
     `statuses` are those of the nodes that answer, and `contacts` the nodes in its settings.
     """
     if contacts and not statuses:
         raise ResyncRefused("no other node answers, and an emptied node needs them all")
-    newest = max(statuses.values(), key=lambda status: status.get("members_since", 0), default={"voters": [node]})
-    voters = newest["voters"]
+    newest = max(statuses.values(), key=lambda status: status.members_since, default=None)
+    voters = newest.voters if newest else [node]
     others = [voter for voter in voters if voter != node]
     if node not in voters:
         raise ResyncRefused(f"node {node} is not a voter: add a new node in its place")
@@ -68,13 +67,13 @@ def other_voters(node: int, statuses: Mapping[int, Status], contacts: Collection
     return others
 
 
-def _require_sound(voter: int, status: Status | None) -> None:
+def _require_sound(voter: int, status: NodeStatus | None) -> None:
     if status is None:
         raise ResyncRefused(f"node {voter} does not answer: start it, or remove it if it is gone for good")
-    if "scrub" not in status:
+    if status.scrub is None:
         raise ResyncRefused(f"node {voter} runs a release that cannot check its data: upgrade it first")
-    alerts = status["alerts"]
-    if fault := status["damage"] or alerts.get("rejoining") or alerts.get("stalled"):
+    alerts = status.alerts
+    if fault := status.damage or alerts.get("rejoining") or alerts.get("stalled"):
         raise ResyncRefused(f"first see to node {voter}, which says: {fault}")
 
 
@@ -83,7 +82,7 @@ async def require_safe(settings: Settings, ledger: LedgerClient, *, discards_evi
     checkpoint = None if discards_evidence else _newest_checkpoint(settings.dsn)
     statuses = await _statuses(settings, ledger)
     voters = other_voters(settings.node, statuses, settings.peers)
-    if not discards_evidence and "stranded" in statuses.get(settings.node, {}).get("alerts", ()):
+    if not discards_evidence and settings.node in statuses and "stranded" in statuses[settings.node].alerts:
         raise ResyncRefused(f"this node is stranded on a lost branch of the log. {_KEEP_A_COPY}")
     try:
         for voter, report in zip(voters, await asyncio.gather(*map(ledger.scrub, voters)), strict=True):
@@ -108,18 +107,17 @@ async def _require_same_log(ledger: LedgerClient, voter: int, checkpoint: Checkp
         raise ResyncRefused(f"{lacking}.{advice} {_KEEP_A_COPY}")
 
 
-async def _statuses(settings: Settings, ledger: LedgerClient) -> dict[int, Status]:
+async def _statuses(settings: Settings, ledger: LedgerClient) -> dict[int, NodeStatus]:
     """Asks this node, those in its settings, and every voter that any of them names."""
-    statuses: dict[int, Status] = {}
+    statuses: dict[int, NodeStatus] = {}
 
     async def ask(node: int) -> None:
         with suppress(Unavailable):
-            if status := await ledger.status_of(node):
-                statuses[node] = status
+            statuses[node] = await ledger.status_of(node)
 
     contacts = {settings.node, *settings.peers}
     await asyncio.gather(*map(ask, contacts))
-    await asyncio.gather(*map(ask, {voter for status in statuses.values() for voter in status["voters"]} - contacts))
+    await asyncio.gather(*map(ask, {voter for status in statuses.values() for voter in status.voters} - contacts))
     return statuses
 
 

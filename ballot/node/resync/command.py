@@ -2,12 +2,12 @@
 
 import asyncio
 from collections.abc import Callable
-from contextlib import closing, suppress
+from contextlib import closing
 
 from ...ledger.client import LedgerClient
 from ...ledger.errors import Unavailable
 from ..config import Settings
-from .checks import Status, require_safe
+from .checks import require_safe
 from .emptying import ORDER, empty_if_ordered, order_emptying, resync_lock
 from .stand_in import standing_in
 
@@ -26,7 +26,7 @@ async def resync(settings: Settings, say: Callable[[str], None], *, discards_evi
             order_emptying(settings.state)
 
     with closing(LedgerClient(settings.socket)) as ledger:
-        if await _status(ledger):
+        if await ledger.status_within(STATUS_TIMEOUT_S):
             await check_and_order(ledger)
             await ledger.call("restart")
             say("The node empties itself, and copies the log. Keep the other nodes running.")
@@ -45,21 +45,14 @@ async def _await_rejoining(settings: Settings, ledger: LedgerClient) -> int:
         async with asyncio.timeout(STALLED_S) as timeout:
             while True:
                 await asyncio.sleep(POLL_S)
-                if (settings.state / ORDER).exists() or not (status := await _status(ledger)):
+                if (settings.state / ORDER).exists() or not (status := await ledger.status_within(STATUS_TIMEOUT_S)):
                     continue
-                if status["damage"]:
-                    raise Unavailable(status["damage"])
-                if status["applied"] > applied:
-                    applied = status["applied"]
+                if status.damage:
+                    raise Unavailable(status.damage)
+                if status.applied > applied:
+                    applied = status.applied
                     timeout.reschedule(asyncio.get_running_loop().time() + STALLED_S)
-                if status["leader"] and "rejoining" not in status["alerts"]:
+                if status.leader and "rejoining" not in status.alerts:
                     return applied
     except TimeoutError:
         raise Unavailable("the node has not rejoined yet: its log says what it waits for") from None
-
-
-async def _status(ledger: LedgerClient) -> Status:
-    """Returns an empty status if the ledger process does not answer."""
-    with suppress(Unavailable, TimeoutError):
-        return await asyncio.wait_for(ledger.status(), STATUS_TIMEOUT_S)
-    return {}

@@ -2,8 +2,7 @@
 
 import time
 
-import msgspec
-
+from ....ledger.status import ScrubStatus
 from ....ledger.store.connections import connect_patiently
 from ...db.rows import select
 from .outcome import ScrubOutcome
@@ -12,18 +11,10 @@ _CLEAN = "update ledger_projection set clean_at = %s, clean_index = %s, findings
 _FINDINGS = "update ledger_projection set findings = %s"
 
 
-class ScrubRecord(msgspec.Struct, frozen=True):
-    """When the last clean pass ended, in Unix seconds, how many entries it covered, and what the last pass found."""
-
-    clean_at: int | None = None
-    index: int = 0
-    findings: list[str] = []
-
-
-async def load_record(dsn: str) -> ScrubRecord:
+async def load_record(dsn: str) -> ScrubStatus:
     async with await connect_patiently(dsn) as connection:
         [row] = await select(connection, "select clean_at, clean_index, findings from ledger_projection")
-    return ScrubRecord(*row)
+    return ScrubStatus(*row)
 
 
 async def store_outcome(dsn: str, outcome: ScrubOutcome) -> None:

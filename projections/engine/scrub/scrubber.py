@@ -15,10 +15,11 @@ from ....ledger.errors import Unavailable
 from ....ledger.format.entry import Entry
 from ....ledger.node import Node
 from ....ledger.peers.transport import PeerLost
+from ....ledger.status import ScrubStatus
 from ....ledger.store.damage import LogDamaged
 from .outcome import ScrubOutcome
 from .process import ScrubTarget, scan_in_child
-from .record import ScrubRecord, load_record, store_outcome
+from .record import load_record, store_outcome
 from .scan import ScrubPostponed
 
 log = logging.getLogger("ballot.scrub")
@@ -44,7 +45,7 @@ def rest_after(duration_s: float) -> float:
 class Scrubber:
     """Call `start` once the node runs."""
 
-    def __init__(self, node: Node, target: ScrubTarget, record: ScrubRecord) -> None:
+    def __init__(self, node: Node, target: ScrubTarget, record: ScrubStatus) -> None:
         self._node = node
         self._target = target
         self._record = record
@@ -80,8 +81,8 @@ class Scrubber:
             with suppress(PeerLost):
                 await self._node.transport.ask(leader, "scrub", None, ASK_TIMEOUT_S)
 
-    def status(self) -> dict[str, Any]:
-        return asdict(self._record)
+    def status(self) -> ScrubStatus:
+        return self._record
 
     def alert(self) -> str:
         """Says what the operator must see to, unless another alert says it already."""
@@ -100,7 +101,7 @@ class Scrubber:
         if asked_at <= self._answers_until:
             if self._obstacle:
                 raise Unavailable(f"the scrub could not finish: {self._obstacle}")
-            return self.status() | {"canary": self._canary}
+            return asdict(self._record) | {"canary": self._canary}
         if not self._node.rejoin.done.is_set():
             raise Unavailable("the scrub waits until the node has caught up")
         if asked_at > self._began_at:

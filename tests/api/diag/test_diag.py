@@ -13,7 +13,8 @@ from ballot.http.app import OPERATIONS
 from ballot.http.routes.diag import Diagnosis, DiagnosisIndex, Health, Locks
 from ballot.http.services import Services
 from ballot.http.views.host import HostProblem, HostView
-from ballot.ledger.members.status import summary_of
+from ballot.ledger.members.summary import summary_of
+from tests.support.node_status import node_status
 from tests.support.services import StubLedger, ask, make_deps, refuses
 
 READY = Health("ready", 1, "leader", 1, 1, 1, 1, True)
@@ -38,7 +39,6 @@ async def test_drills_are_listed_where_they_are_enabled():
 
 @pytest.mark.cluster
 async def test_the_monitor_fails_when_nobody_can_sign_in_vote_or_be_alarmed(redis, no_redis, tmp_path, monkeypatch):
-    status = {"node": 1, "voters": [1, 2], "learners": [], "connected": [2], "highest_node": 2}
     alerts = {}
 
     class ReadyNode(Diagnosis):
@@ -46,10 +46,10 @@ async def test_the_monitor_fails_when_nobody_can_sign_in_vote_or_be_alarmed(redi
             return READY
 
         async def _status(self):
-            return status
+            return node_status()
 
         async def _members(self, status):
-            return [summary_of(2, {"alerts": alerts}, voter=True)]
+            return [summary_of(2, node_status(alerts=alerts), voter=True)]
 
     def monitor(problem="disk", redis=redis, logins=None):
         host = HostView(datetime.now(UTC), True, 1, 2, None, None, 0, "", [HostProblem(problem, "detail")])

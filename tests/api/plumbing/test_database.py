@@ -19,6 +19,7 @@ from ballot.http.services import Services
 from ballot.ledger.errors import Unavailable
 from ballot.projections.db.lease import Lease, in_thread
 from ballot.projections.results import plain_ballots
+from tests.support.node_status import node_status
 from tests.support.services import StubLedger, make_deps
 from tests.world.cluster import MemoryCluster, make_definition
 
@@ -80,8 +81,7 @@ async def test_the_queue_follows_the_size_of_its_pool() -> None:
 async def test_readiness_skips_a_queue_that_moves_but_not_one_that_is_stuck(monkeypatch) -> None:
     monkeypatch.setattr(queueing, "LONGEST_WAIT_S", 0.01)
     services = Services(replace(make_deps(StubLedger()), db=ImpatientPool(is_away=False)))
-    status = {"node": 1, "role": "leader", "leader": 1, "term": 1, "commit": 1, "applied": 1, "member": True}
-    monkeypatch.setattr(services.deps.ledger, "status", AsyncMock(return_value=status))
+    monkeypatch.setattr(services.deps.ledger, "status", AsyncMock(return_value=node_status()))
     async with services.database.connection(), services.database.connection():
         assert (await Diagnosis(services).ready()).status == "ready"
         monkeypatch.setattr(queueing, "STUCK_S", 0)

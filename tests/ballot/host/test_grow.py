@@ -8,11 +8,12 @@ from ballot.host.config import Belongings, HostConfig, HostError, HostFolder
 from ballot.host.join_file import invitation_of, join, write_invitation
 from ballot.host.peers import check_hosts, staying_nodes, with_hosts
 from ballot.keys.make import init_keys
-from ballot.ledger.members.status import PeerStatus, summary_of
+from ballot.ledger.members.summary import summary_of
+from tests.support.node_status import node_status
 
 
 def status(node, voters, connected):
-    return PeerStatus(node, frozenset(voters), frozenset(), frozenset(connected), max(voters))
+    return node_status(node=node, voters=list(voters), connected=list(connected), highest_node=max(voters))
 
 
 ALONE = HostConfig(name="one", smtp="smtps://mail", sender="a@example.org", admin="b@example.org")
@@ -51,8 +52,10 @@ def test_a_host_that_comes_back_before_it_is_removed_can_stay():
 def test_a_host_that_answers_but_is_damaged_is_reported_with_its_remedy():
     peers = status(1, [1, 2, 3], [2, 3])
     with pytest.raises(HostError, match="cannot rely on three: run a rebuild"):
-        check_hosts(FIRST, peers, [summary_of(3, {"damage": "run a rebuild"}, voter=True)])
-    assert check_hosts(FIRST, peers, [summary_of(3, {"alerts": {"fork": "at 7"}}, voter=True)]) == "all 3 answer"
+        check_hosts(FIRST, peers, [summary_of(3, node_status(damage="run a rebuild"), voter=True)])
+    assert (
+        check_hosts(FIRST, peers, [summary_of(3, node_status(alerts={"fork": "at 7"}), voter=True)]) == "all 3 answer"
+    )
 
 
 def test_a_running_host_is_never_replaced():

@@ -34,6 +34,7 @@ from tests.support.hosting import (
     store_backup,
     wait_until,
 )
+from tests.support.node_status import clock_status, node_status
 from tests.support.provider import CLIENT, SECRET, running_provider
 from tests.support.smtp import SECRET as CLIENT_SECRET
 from tests.support.smtp import serving_oauth
@@ -261,7 +262,7 @@ def test_a_server_that_can_no_longer_start_tells_its_admin_once(
 
 def test_a_backup_is_dated_by_the_time_that_the_node_keeps(folder: HostFolder, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(backup, "node_settings", lambda *_: None)
-    monkeypatch.setattr(backup, "ledger_status", lambda _: {"clock": {"jump_us": 30 * 86_400_000_000}})
+    monkeypatch.setattr(backup, "ledger_status", lambda _: node_status(clock=clock_status(jump_us=30 * 86_400_000_000)))
     kept = backup.server_time(folder, HostConfig(name=NAME, smtp="", sender="", admin=""))
     assert (datetime.now(UTC) - kept).days == 30
 
@@ -343,7 +344,7 @@ def test_an_old_backup_an_ending_certificate_and_a_full_disk_are_wrong(monkeypat
         (lambda: checks.backup(made, NOW + timedelta(hours=27)), "ballot host backup"),
         (lambda: checks.backup([], NOW), "there is no backup"),
         (lambda: checks.backup(made, NOW - timedelta(days=30)), "see that the clock is right"),
-        (lambda: checks.kept_time({"jump_us": 30 * 86_400_000_000}), "ballot host clock --accept"),
+        (lambda: checks.kept_time(clock_status(jump_us=30 * 86_400_000_000)), "ballot host clock --accept"),
         (lambda: checks.certificate(usual, NOW - timedelta(days=6)), "was not renewed"),
         (lambda: checks.certificate(short, NOW - timedelta(days=1)), "was not renewed"),
         (lambda: checks.disk(Path()), "only 2.0 of 20.0 GB"),

@@ -8,10 +8,10 @@ from unittest.mock import AsyncMock
 import pytest
 
 from ballot.ledger.errors import Unavailable
+from ballot.ledger.status import ScrubStatus
 from ballot.projections.engine.scrub import scrubber
 from ballot.projections.engine.scrub.outcome import ScrubOutcome
 from ballot.projections.engine.scrub.process import ScrubTarget
-from ballot.projections.engine.scrub.record import ScrubRecord
 from ballot.projections.engine.scrub.scan import ScrubPostponed
 from ballot.projections.engine.upkeep import prepare_tables
 from tests.support.stores import VAULT
@@ -34,7 +34,7 @@ async def scrubbing(dsn, monkeypatch, **constants):
         rejoin=SimpleNamespace(done=asyncio.Event()),
     )
     node.rejoin.done.set()
-    subject = scrubber.Scrubber(node, ScrubTarget(dsn, b"", ""), ScrubRecord())
+    subject = scrubber.Scrubber(node, ScrubTarget(dsn, b"", ""), ScrubStatus())
     subject.start()
     async with beside(*tasks):
         yield subject
@@ -48,7 +48,7 @@ async def test_passes_follow_each_other_unasked(dsn, monkeypatch):
     scan = AsyncMock(return_value=ScrubOutcome(7))
     async with scrubbing(dsn, monkeypatch, scan_in_child=scan, FIRST_REST_S=0, MIN_REST_S=0, REST_FACTOR=1) as subject:
         await until(lambda: scan.await_count > 1)
-        assert subject.status()["index"] == 7
+        assert subject.status().index == 7
 
 
 async def test_a_pass_that_began_before_a_request_does_not_answer_it(dsn, monkeypatch):
@@ -65,7 +65,7 @@ async def test_a_pass_that_began_before_a_request_does_not_answer_it(dsn, monkey
         await until(lambda: scan.await_count == 2)
         assert await subject.answer(ticket) == ticket
         outcomes.put_nowait(ScrubOutcome(2))
-        await until(lambda: subject.status()["index"] == 2)
+        await until(lambda: subject.status().index == 2)
         assert (await subject.answer(ticket))["index"] == 2
 
 
@@ -76,4 +76,4 @@ async def test_a_pass_without_a_result_is_not_clean_and_raises_the_alarm_in_the_
         await until(lambda: "no room" in subject.alert())
         with pytest.raises(Unavailable, match="no room"):
             await subject.answer(ticket)
-        assert subject.status()["clean_at"] is None
+        assert subject.status().clean_at is None
