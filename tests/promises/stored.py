@@ -6,7 +6,9 @@ voted, `holder` has a credential, and `late` has not begun. A meeting is running
 first member has voted, and the code of its second was replaced. Of two mix-net elections, one is open and the other
 half counted. A named vote with an attachment and personal links is open. A separate host with one counted election and
 one draft has made a backup. Since format 8, that host also has two open elections, in one of which everybody has voted,
-and the node has those of `stored_directions.py` and `stored_lists.py`. Nothing in the file is a secret of anybody.
+and the node has those of `stored_directions.py` and `stored_lists.py`. Since format 9, the node also has what
+`stored_adjournment.py`, `stored_requests.py` and `stored_second_step.py` make. Nothing in the file is a secret of
+anybody.
 """
 
 import asyncio
@@ -32,8 +34,11 @@ from ballot.local.cluster import Cluster
 from ballot.schemes.blind.commands.trustee_key import make_key
 from ballot.schemes.mixnet.client.key_file import make_trustee_file
 from ballot.schemes.mixnet.client.trustee import MixTrustee
+from tests.promises.stored_adjournment import hold_adjourned_meeting
 from tests.promises.stored_directions import hold_directed_meeting
 from tests.promises.stored_lists import open_list_election
+from tests.promises.stored_requests import make_keyed_requests
+from tests.promises.stored_second_step import turn_on_second_step
 from tests.support.club import VOTERS as CLUB_VOTERS
 from tests.support.club import sitting
 from tests.support.hosting import backup_key, outside_world
@@ -194,6 +199,9 @@ async def hold(town, folder):
     made |= await hold_meeting(town, accounts) | await hold_with_codes(town, folder)
     made |= await hold_mixnets(town, folder, accounts) | await hold_named_vote(town, folder, accounts)
     made |= await hold_directed_meeting(town, accounts) | await open_list_election(town, early.account)
+    made |= await hold_adjourned_meeting(town, accounts, folder / "adjournment.json")
+    await turn_on_second_step(town, folder / "second-step.json")
+    await make_keyed_requests(town, folder / "requests.json")
     (folder / "elections.json").write_text(json.dumps({title: b64(one) for title, one in made.items()}))
 
 

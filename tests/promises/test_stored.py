@@ -15,10 +15,13 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.commands.trustee_key import read_key
 from ballot.schemes.mixnet.client.key_file import read_trustee_file
 from ballot.schemes.mixnet.client.trustee import MixTrustee
-from tests.promises.archives import FORMATS, archive_name
+from tests.promises.archives import FORMATS, archive_name, mark_older, restored_host
 from tests.promises.stored import PDF, VOTERS, vote_for_all, vote_with_code, voter_with
+from tests.promises.upgraded_adjournment import end_adjourned_meeting
 from tests.promises.upgraded_directions import end_directed_meeting
 from tests.promises.upgraded_lists import end_list_election
+from tests.promises.upgraded_requests import retry_keyed_requests
+from tests.promises.upgraded_second_step import pass_second_step
 from tests.support.club import sitting
 from tests.support.hosting import needs_partners
 from tests.support.links import link_login
@@ -39,6 +42,7 @@ def test_the_export_passes_and_has_the_ballots_of_the_receipts(kept):
 
 
 @pytest.mark.cluster
+@pytest.mark.parametrize("kept", mark_older(FORMATS, pytest.mark.extended), ids=archive_name, indirect=True)
 async def test_database_wallets_and_key_files_serve_to_end_the_elections(old_town, kept):
     town, organiser = old_town, old_town.organiser
     made = {title: unb64(one) for title, one in json.loads((kept / "elections.json").read_text()).items()}
@@ -76,6 +80,10 @@ async def test_database_wallets_and_key_files_serve_to_end_the_elections(old_tow
     if "directed meeting" in made:
         await end_directed_meeting(town, made, holder.account)
         await end_list_election(town, made["lists"], holder.account, late.account)
+    if "adjourned meeting" in made:
+        await end_adjourned_meeting(town, made, holder.account, kept / "adjournment.json")
+        await pass_second_step(town, kept / "second-step.json")
+        await retry_keyed_requests(town, kept / "requests.json")
     report = await town.audit()
     assert report.passed, report.findings
     for audited in report.elections:  # The corrections of earlier entries are found for the API too.
@@ -143,20 +151,12 @@ async def end_the_named_vote(town, kept, election):
     assert len(await town.organiser.named_votes(election)) == 2
 
 
-def restored_host(kept, outside):
-    """Restores the backup on a new machine, and returns that machine once it runs."""
-    machine = outside.machine("new")
-    machine.ballot_host("restore", str(kept / "backup"), typed=f"{(kept / 'backup.key').read_text()}\ny\n")
-    machine.run("--behind-proxy", str(outside.port()), *outside.options)
-    return machine
-
-
 @pytest.mark.cluster
 @pytest.mark.extended
 @needs_partners
 @formats_3_to_7
 async def test_the_backup_of_a_host_is_restored(kept, outside):
-    async with sitting(outside, restored_host(kept, outside)) as club:
+    async with sitting(outside, restored_host(kept / "backup", kept / "backup.key", outside)) as club:
         elections = (await club.admin.ask("GET", "/api/elections?role=organiser")).json()["elections"]
         found = {election["title"]: (election["status"], election["cast"]) for election in elections}
         assert found == {"counted": ("tallied", 1), "draft": ("draft", 0)}
@@ -168,7 +168,7 @@ async def test_the_backup_of_a_host_is_restored(kept, outside):
 @needs_partners
 @since_format_8
 async def test_an_open_election_in_a_backup_goes_on_if_all_have_voted_and_is_otherwise_held_again(kept, outside):
-    async with sitting(outside, restored_host(kept, outside)) as club:
+    async with sitting(outside, restored_host(kept / "backup", kept / "backup.key", outside)) as club:
         listing = (await club.admin.ask("GET", "/api/elections?role=organiser")).json()["elections"]
         elections = {(election["title"], election["status"]): election for election in listing}
         assert {key: election["cast"] for key, election in elections.items()} == {

@@ -12,9 +12,11 @@ from ballot.host import changeover
 from ballot.host.backup import open_backup
 from ballot.host.retention import records_in
 from ballot.ledger.format.base64url import unb64
-from tests.promises.archives import HOSTS, archive_name, unpack_host
+from tests.promises.archives import HOSTS, archive_name, extract_host, mark_older, restored_host, unpack_host
+from tests.promises.stored_schemes import elections_in
 from tests.promises.upgraded_contests import CORRECTED, end_contests
 from tests.promises.upgraded_corrections import end_corrections
+from tests.promises.upgraded_schemes import end_each_scheme
 from tests.promises.upgraded_session import end_session
 from tests.support.club import VOTERS, sitting
 from tests.support.hosting import needs_partners, wait_until
@@ -22,10 +24,10 @@ from tests.support.town import refusal
 
 ADA, BOB, _ = VOTERS
 
-pytestmark = [pytest.mark.cluster, pytest.mark.extended, needs_partners]
+pytestmark = [pytest.mark.cluster, needs_partners]
 
 
-@pytest.mark.parametrize("file", HOSTS, ids=archive_name)
+@pytest.mark.parametrize("file", mark_older(HOSTS, pytest.mark.extended), ids=archive_name)
 async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
     machine = unpack_host(file, outside)
     folder, key = machine.folder, (outside.folder / "backup.key").read_text()
@@ -40,7 +42,7 @@ async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
     assert folder.version.read_text() == __version__
 
     first, before_upgrade, *_ = records_in(folder.own_backups)
-    assert first == old_backup and before_upgrade.linkable == old_backup.linkable
+    assert first == old_backup and set(before_upgrade.linkable) == set(old_backup.linkable)
     assert elections["open"].hex() in old_backup.linkable and elections["counted"].hex() not in old_backup.linkable
     with (folder.own_backups / before_upgrade.name).open("rb") as backup, (tmp_path / "plain").open("w+b") as plain:
         assert open_backup(backup, key, plain).belongings.config == folder.config()
@@ -59,5 +61,21 @@ async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
             await end_session(club, json.loads(session.read_text()))
             audit = CliRunner().invoke(main, ["replay", "audit", str(outside.folder / "export"), "--workers", "1"])
             assert (audit.exit_code, "concluded without a vote" in audit.output) == (0, True), audit.output
+        if (schemes := outside.folder / "schemes").exists():
+            await end_each_scheme(club, schemes)
         assert not (await club.audit()).recoveries
     wait_until(lambda: not (folder.own_backups / old_backup.name).exists())  # It could link Ada's vote to her.
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("file", HOSTS[6:], ids=archive_name)
+async def test_a_restore_cancels_the_open_election_of_each_scheme_and_drafts_its_repeat(file, outside, tmp_path):
+    extract_host(file, tmp_path)
+    [backup] = (tmp_path / "host" / "backups").glob("*.age")
+    async with sitting(outside, restored_host(backup, tmp_path / "backup.key", outside)) as club:
+        drafts = {draft["title"]: unb64(draft["id"]) async for draft in club.organiser.elections("draft")}
+        for scheme, election in elections_in(tmp_path / "schemes").items():
+            view = await club.organiser.election(election)
+            assert (view["status"], view["cast"], view["closes_at"]) == ("cancelled", 1, None), scheme
+            assert len([voter async for voter in club.organiser.voters(drafts[view["title"]])]) == view["roll_size"]
+        assert len((await club.audit()).recoveries) == 1
