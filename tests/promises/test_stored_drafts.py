@@ -6,7 +6,7 @@ from tests.promises.archives import FORMATS, HOSTS, archive_name, unpack_host
 from tests.support.club import sitting
 from tests.support.hosting import needs_partners
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 BALLOT = ("questions", "unopposed", "one_office", "contests")
 
@@ -29,7 +29,6 @@ async def test_the_drafts_from_before_nominations_can_be_written_back(old_town):
     await write_drafts_back(old_town.organiser_account.api)
 
 
-@pytest.mark.extended
 @needs_partners
 @pytest.mark.parametrize("file", HOSTS[2:], ids=archive_name)
 async def test_the_drafts_of_a_host_can_be_written_back(file, outside):
