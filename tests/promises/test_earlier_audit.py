@@ -9,13 +9,15 @@ from ballot.voting.contests.model import DraftCandidate, DraftContest
 from ballot.voting.drafts.draft import ElectionDraft
 from ballot.voting.drafts.editing import amended
 from ballot.voting.drafts.requests import DraftChange
+from tests.promises.archives import mark_older
 from tests.support.exporting import as_bytes
-from tests.support.releases import RELEASE, RELEASE_0_5, RELEASE_0_6, unpack
+from tests.support.releases import RELEASE, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, unpack
 from tests.world.rounds import Rounds, members, motion
 
 pytestmark = pytest.mark.slow
 
 RELEASE_0_4 = "d1fd908d"
+RELEASES = [RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE]
 AUDIT = """import sys
 from tests.support.auditing import audited, found
 print(*found(audited(sys.stdin.buffer.read())))"""
@@ -34,7 +36,7 @@ def test_a_yes_no_nominee_needs_a_newer_audit_only_after_a_ruling(tmp_path):
     assert findings(log, release) == ["UnknownKind"]
 
 
-@pytest.mark.parametrize("release", [RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE])
+@pytest.mark.parametrize("release", mark_older(RELEASES, pytest.mark.extended))
 def test_an_election_that_was_drafted_as_contests_needs_no_newer_audit(release, tmp_path):
     log, chair = Rounds(), DraftContest("Chair", "plurality", [DraftCandidate("Ada"), DraftCandidate("Bo")])
     draft = amended(ElectionDraft("Annual vote", [], 0, 0, scheme="open"), DraftChange(contests=[chair]))

@@ -15,8 +15,9 @@ import pytest
 from ballot.ledger.format.newer import VERSION
 from ballot.voting import commands as c
 from ballot.voting.versions import Since
+from tests.promises.archives import mark_older
 from tests.support.ledgers import ballot_at, check_scrubs_clean, leader_of, rejoins_when_emptied, status, submitted
-from tests.support.releases import RELEASE, RELEASE_0_5, RELEASE_0_6, EarlierCluster, unpack
+from tests.support.releases import RELEASE, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, EarlierCluster, unpack
 from tests.support.shortcuts import shortcuts
 from tests.support.town import CROWDED
 from tests.support.waiting import until
@@ -27,7 +28,9 @@ VERSION_OF_0_5 = 6
 USERS = Path(__file__).with_name("earlier_users.py")
 
 
-@pytest.fixture(scope="module", params=[RELEASE_0_5, RELEASE_0_6, RELEASE])
+@pytest.fixture(
+    scope="module", params=mark_older([RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE], pytest.mark.extended)
+)
 def release(request, tmp_path_factory):
     return shortcuts() | unpack(request.param, tmp_path_factory.mktemp("release"))
 
@@ -96,12 +99,21 @@ async def declare_nothing(node):
     return (await submitted(node, c.encode_command(c.DeclareUnopposed(bytes(16), bytes(16), bytes(16))))).refusal
 
 
+async def acknowledge_fork(node):
+    """Sends a command of version 9, and returns its refusal, if any."""
+    return (await submitted(node, c.encode_command(c.AcknowledgeFork(bytes(32))))).refusal
+
+
 @pytest.mark.parametrize(
-    ("release", "refusal"),
-    [pytest.param(RELEASE_0_6, "UpgradeNeeded", marks=pytest.mark.extended), (RELEASE, "UnknownElection")],
+    ("release", "refusals"),
+    [
+        pytest.param(RELEASE_0_6, ["UpgradeNeeded", "UpgradeNeeded"], marks=pytest.mark.extended),
+        pytest.param(RELEASE_0_7, ["UnknownElection", "UpgradeNeeded"], marks=pytest.mark.extended),
+        (RELEASE, ["UnknownElection", ""]),
+    ],
     indirect=["release"],
 )
-def test_nodes_of_an_earlier_release_and_of_today_work_together(cluster, users, refusal):
+def test_nodes_of_an_earlier_release_and_of_today_work_together(cluster, users, refusals):
     async def scene():
         first = await leader_of(cluster)
         second, third = (node for node in cluster.nodes if node is not first)
@@ -111,8 +123,7 @@ def test_nodes_of_an_earlier_release_and_of_today_work_together(cluster, users, 
         await lead_with(cluster, first)
         await users("meet", second)
         await users("decide", second)
-        assert await declare_nothing(second) == refusal
-        assert (await submitted(second, c.encode_command(c.AcknowledgeFork(bytes(32))))).refusal == "UpgradeNeeded"
+        assert [await declare_nothing(second), await acknowledge_fork(second)] == refusals
 
         await upgrade(cluster, first, users)
         await lead_with(cluster, first)
@@ -131,8 +142,8 @@ def test_nodes_of_an_earlier_release_and_of_today_work_together(cluster, users, 
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize("release", [RELEASE], indirect=True)
-def test_an_emptied_node_rejoins_peers_of_the_last_release(cluster, users):
+@pytest.mark.parametrize("release", [RELEASE_0_7, RELEASE], indirect=True)
+def test_an_emptied_node_rejoins_peers_of_an_earlier_release(cluster, users):
     async def scene():
         node = cluster.nodes[1]
         await users("begin", *cluster.nodes)

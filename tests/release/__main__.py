@@ -7,7 +7,7 @@ import time
 
 from .machine import NOT_RUN, ROOT
 
-PREVIOUS_RELEASE = "66dae05d"
+PREVIOUS_RELEASE = "01ceae33"
 PARTS = {
     "answers": ["tests.release.answers"],
     "readings": ["tests.release.readings"],

@@ -22,7 +22,14 @@ from .differences import differences
 from .machine import conclude, say
 from .minutes import changes
 
-RELEASES = {"0.3.0": "ee95055f", "0.4.0": "d1fd908d", "0.5.0": "db69a8ea", "0.6.0": "5dea2768", "0.7.0": "66dae05d"}
+RELEASES = {
+    "0.3.0": "ee95055f",
+    "0.4.0": "d1fd908d",
+    "0.5.0": "db69a8ea",
+    "0.6.0": "5dea2768",
+    "0.7.0": "66dae05d",
+    "0.8.0": "01ceae33",
+}
 WITHOUT_UNFINISHED = ("0.3.0", "0.4.0")
 """They have no contests, which `unfinished.py` uses."""
 ELECTIONS = Path(__file__).with_name("elections.py")

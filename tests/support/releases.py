@@ -14,7 +14,9 @@ from ballot.local.cluster import Cluster, ClusterNode
 from tests.support.shortcuts import FOLDER as SHORTCUTS
 from tests.support.shortcuts import ROOT
 
-RELEASE = "66dae05d"
+RELEASE = "01ceae33"
+"""0.8.0, which has the cluster version 9."""
+RELEASE_0_7 = "66dae05d"
 """0.7.0, which has the cluster version 8."""
 RELEASE_0_6 = "5dea2768"
 """0.6.0, which has the cluster version 7."""

@@ -13,7 +13,7 @@ from falcon.testing import simulate_request
 from ballot.http.pages import help_pages, manual, static
 from ballot.http.plumbing import problems
 from ballot.mail.letter import LANGUAGES
-from tests.support.releases import RELEASE, RELEASE_0_6
+from tests.support.releases import RELEASE, RELEASE_0_6, RELEASE_0_7
 from tests.support.shortcuts import ROOT
 
 
@@ -68,7 +68,7 @@ def test_no_signpost_has_the_address_of_a_heading(get):
 
 
 @pytest.mark.skipif(not (ROOT / ".git").exists(), reason="this needs a clone of the repository")
-@pytest.mark.parametrize("release", [RELEASE, RELEASE_0_6])
+@pytest.mark.parametrize("release", [RELEASE, RELEASE_0_7, RELEASE_0_6])
 def test_every_address_of_an_earlier_manual_still_leads_somewhere(get, release):
     def git(*arguments):
         return subprocess.check_output(["git", "-C", ROOT, *arguments], encoding="utf-8")
@@ -79,7 +79,7 @@ def test_every_address_of_an_earlier_manual_still_leads_somewhere(get, release):
         for heading in re.findall(r"^#+ (.+)", text, re.MULTILINE):
             anchor = re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
             links.append(f"{manual.HOME}{path.removesuffix('README')}#{anchor}")
-    assert "/help/guide/organisers#paper-ballots" in links
+    assert "/help/develop/contributing#two-promises" in links
     assert [link for link in links if is_dead(get, link)] == []
 
 
