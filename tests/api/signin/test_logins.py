@@ -9,6 +9,7 @@ from dataclasses import replace
 from math import inf
 from pathlib import Path
 from time import time
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -22,6 +23,7 @@ from ballot.http.plumbing.room import room_of
 from ballot.http.signin import tokens as tokens_module
 from ballot.http.signin.allowance import HALL, NEWCOMERS, Allowance
 from ballot.http.signin.codes import ENTER, RESET, SENDS, TRIES, Asker, Codes, Pending, Use
+from ballot.http.signin.second_step import SecondStep
 from ballot.http.signin.tokens import RefreshTokens
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.ledger.store.vault import Vault
@@ -185,6 +187,14 @@ async def test_who_tries_a_few_codes_for_many_addresses_gets_long_ones_and_spoil
     assert await outcome(codes, asked[3].challenge, asked[3].code) == "code"
     later = [await codes.open("code", PENDING, Asker("limit:home", 3)), await codes.open("login", PENDING, hall)]
     assert [len(one.code) for one in later] == [6, 12]
+
+
+async def test_after_a_code_of_an_app_is_used_an_earlier_one_is_refused(redis: Redis) -> None:
+    deps = SimpleNamespace(otp_key=b"k")
+    services = SimpleNamespace(deps=deps, settings=SimpleNamespace(limits={}), limits=Limits(redis, b"k"))
+    second_step = SecondStep(services, redis)
+    assert [await second_step.use_step("secret", step) for step in (11, 10, 11, 12)] == [True, False, False, True]
+    assert await second_step.use_step("another secret", 10)
 
 
 # -- requests and guesses
