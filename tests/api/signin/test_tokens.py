@@ -3,12 +3,13 @@
 import json
 from time import time
 from typing import Any
+from unittest.mock import AsyncMock, Mock
 
 import jwt
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from ballot.http.signin.tokens import LEEWAY_S, Devices, PrivateKey, TokenKey
+from ballot.http.signin.tokens import LEEWAY_S, Bearer, Devices, PrivateKey, RefreshTokens, TokenKey
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from tests.support.services import access_tokens, jwt_key, refuses
@@ -56,6 +57,32 @@ def test_a_token_that_was_accepted_before_still_expires(monkeypatch: pytest.Monk
     monkeypatch.setattr("ballot.http.signin.tokens.time", lambda: time() + 60 + LEEWAY_S)
     with refuses("InvalidToken"):
         tokens.read(token)
+
+
+def test_a_token_expires_at_the_very_end_of_its_leeway(monkeypatch: pytest.MonkeyPatch) -> None:
+    expiry = int(time()) + 3600
+    token = signed(exp=expiry)
+    monkeypatch.setattr("ballot.http.signin.tokens.time", iter([expiry + 4.9, expiry + 5]).__next__)
+    assert access_tokens().read(token).user == USER
+    with refuses("InvalidToken"):
+        access_tokens().read(token)
+
+
+def test_a_token_is_read_with_the_scope_and_the_second_step_that_it_was_issued_for() -> None:
+    tokens = access_tokens(TokenKey(Ed25519PrivateKey.generate()))
+    scopes = [{name: True} for name in ("voting", "by_code", "by_link", "by_trustee_link")]
+    for fields in ({}, {"second_step_at": 7}, *scopes):
+        user = 2 * USER if "by_link" in fields else USER
+        bearer = tokens.read(tokens.issue(user, b"login", **fields))
+        assert bearer == Bearer(user, b"login", **fields)
+        assert bearer.has_account == fields.keys().isdisjoint({"by_code", "by_link"})
+
+
+async def test_a_login_is_recent_until_the_seconds_are_over(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("ballot.http.signin.tokens.time", lambda: 1000)
+    beginnings = [b"1000000", b"700001", b"700000", b"1", None]
+    tokens = RefreshTokens(Mock(hget=AsyncMock(side_effect=beginnings)), 60)
+    assert [await tokens.began_within(b"login", 300) for _ in beginnings] == [True, True, False, False, False]
 
 
 TOKENS = {
