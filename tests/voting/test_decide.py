@@ -332,6 +332,11 @@ def test_a_ballot_of_this_election_is_private_and_any_other_is_refused() -> None
     refused(made, c.CastBallot(LIFE.election, LIFE.body("a") + b"\0"), "MalformedBallot")
 
 
+def test_a_recorded_ballot_gets_no_receipt_from_another_election() -> None:
+    made = opened(LIFE.cast("a"), *OTHER.people(), *OTHER.drafting(), *OTHER.opening())
+    refused(made, c.CastBallot(OTHER.election, LIFE.body("a")), "WrongElection")
+
+
 # -- after the close
 
 

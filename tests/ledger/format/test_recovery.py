@@ -119,6 +119,11 @@ def test_a_cluster_of_one_voter_was_never_lost() -> None:
     assert contradictions(recovery, alone, INDEX) == ["a cluster of one voter has nothing to be recovered from"]
 
 
+def test_a_cluster_of_two_voters_can_be_recovered() -> None:
+    recovery = plan(members(2), 2, last=100, committed=90, checkpoint=80, evidence=b"")
+    assert contradictions(recovery, members(2), INDEX) == []
+
+
 def without(name: str) -> Callable[[dict[str, Any]], object]:
     return lambda fields: fields.pop(name)
 

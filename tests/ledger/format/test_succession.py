@@ -68,6 +68,11 @@ def test_a_checkpoint_is_signed_by_the_members_of_the_newest_list_at_or_below_it
         founded.verify(cluster.note())
 
 
+def test_the_founders_sign_the_empty_log(cluster: MemoryCluster, founded: Succession) -> None:
+    cluster.replace(1, 4)
+    assert Succession(tuple(cluster.lists)).at(0) == founded.members
+
+
 def test_a_change_that_nobody_signed_for_is_refused(cluster: MemoryCluster, founded: Succession) -> None:
     assert "nobody signed" in refused(founded, entry_with(cluster, with_four(cluster), {}))
     unsigned = {"before": 1, "announced": 2, "note": "none"}

@@ -63,6 +63,12 @@ def test_only_a_verified_change_ends_the_wait_for_a_removed_voter():
     assert admission(survey, {4: sound(last=30)}) == Admission(6, abstains=True), "node 4's list is outdated"
 
 
+def test_an_emptied_voter_that_has_nobody_left_to_ask_abstains_in_the_first_term():
+    survey = Survey(1, FOUNDERS, ())
+    survey.learn_voters(40, (1,))
+    assert admission(survey, {}) == Admission(1, abstains=True)
+
+
 def test_a_new_node_needs_only_the_leader_and_its_majority_and_causes_no_election():
     survey = Survey(4, FOUNDERS, FOUNDERS)
     assert admission(survey, {1: sound(is_leader=True)}) is None

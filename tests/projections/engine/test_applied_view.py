@@ -44,7 +44,7 @@ def test_a_ballot_needs_the_signatures_of_voter_and_registrar() -> None:
 def test_a_signed_ballot_of_another_size_or_election_is_none() -> None:
     """Too large for the board, or erased with another election, it could never be published."""
     one = parse_ballot(GOOD)
-    for eid, envelope in ((one.eid, one.envelope + b"!"), (bytes(32), one.envelope)):
+    for eid, envelope in ((one.eid, one.envelope + b"!"), (one.eid, one.envelope[:-1]), (bytes(32), one.envelope)):
         body = sign_cast(VOTERS[0], cast_frame(eid, one.bpk, one.prefix, one.credential, envelope))
         assert refusal(c.CastBallot(ELECTION, body)) == "MalformedBallot"
 
