@@ -11,6 +11,7 @@ import msgspec
 import pytest
 
 from ballot.keys.make import dump_genesis
+from ballot.ledger.decision import NewEvent
 from ballot.ledger.format import receipt as receipts
 from ballot.ledger.format.base64url import b64
 from ballot.ledger.format.checkpoint import read_note
@@ -23,7 +24,7 @@ from tests.support.attacks.members import changed, with_node
 from tests.support.auditing import run
 from tests.world.cluster import ANSWERS, MemoryCluster, Scene
 from tests.world.election import ElectionLog
-from tests.world.log import Log, seal_drafts
+from tests.world.log import Log, follow, seal_drafts
 
 SIZE = 24
 
@@ -64,6 +65,19 @@ def test_a_genesis_file_is_read(log: ElectionLog) -> None:
     assert pinned(dump_genesis(log.entries[0])).hash == log.entries[0].hash
     for data in (b"", frame("genesis-file", log.entries[0].header, b""), dump_genesis(log.entries[1])):
         assert failure(pinned, data) == "BadGenesis"
+
+
+def test_a_genesis_file_must_hold_the_first_entry_and_that_must_be_a_genesis(log: ElectionLog) -> None:
+    first = log.entries[0]
+    for entry in (follow(first, NewEvent("Genesis", first.public)), follow(None, NewEvent("Note", first.public))):
+        assert failure(pinned, dump_genesis(entry)) == "BadGenesis"
+
+
+def test_an_export_with_another_entry_in_the_receipts_place_is_refused_with_that_place(
+    other: Log, cast: int, receipt: bytes
+) -> None:
+    with pytest.raises(ReceiptError, match=f"^entry {cast} of the export is another one"):
+        check_in_export(receipt, other.records())
 
 
 def test_a_good_receipt_says_whether_its_ballot_is_on_the_board(log: ElectionLog, cast: int, receipt: bytes) -> None:

@@ -3,6 +3,7 @@
 import io
 import subprocess
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -10,7 +11,7 @@ import pytest
 from ballot.replay.audit.report import FINDINGS, KEPT_OF_A_NAME, LEVELS, Findings, Level, reaches
 from ballot.replay.audit.run import audit
 from ballot.replay.audit.state import HANDLERS
-from ballot.replay.export.records import EntryRecord, read_export
+from ballot.replay.export.records import EntryRecord, ExportError, Record, read_export
 from ballot.voting.election.book import CHANGES
 from ballot.voting.events import KINDS
 from tests.support.attacks import ATTACKS
@@ -38,6 +39,16 @@ def test_records_behind_the_end_are_a_finding(log: ElectionLog) -> None:
     """A file cannot have them; what hands records to the audit could."""
     report = audited([*log.records(), log.records()[0]])
     assert [finding.name for finding in report.findings] == ["ExportGoesOn"]
+
+
+@pytest.mark.parametrize("entries", [0, 1, 2])
+def test_a_malformed_record_is_reported_at_the_entry_that_was_due(log: ElectionLog, entries: int) -> None:
+    def records() -> Iterator[Record]:
+        yield from log.records()[:entries]
+        raise ExportError(0, "it is cut off")
+
+    findings = audit(records=records(), workers=1).findings
+    assert [finding.index for finding in findings if finding.name == "MalformedExport"] == [entries + 1]
 
 
 def test_any_flipped_bit_of_an_entry_is_noticed(log: ElectionLog) -> None:
