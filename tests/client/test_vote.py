@@ -74,3 +74,9 @@ def test_a_ballot_is_for_the_chosen_member_or_the_only_one_and_a_proxy_names_its
     fields = {"voters": [{"id": b64(name), "as_proxy": name == b"proxy"} for name in voters]}
     election = for_member(ELECTION, fields, b64(member))
     assert (election.voter, election.holder) == (voter, holder)
+
+
+def test_a_proxy_may_be_held_by_one_of_a_logins_several_members() -> None:
+    voters = [{"id": b64(b"first")}, {"id": b64(b"second")}]
+    proxy = {"id": b64(b"proxy"), "as_proxy": True, "holder": b64(b"second")}
+    assert for_member(ELECTION, {"voters": [*voters, proxy]}, b64(b"proxy")).holder == b"second"

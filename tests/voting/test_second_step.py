@@ -2,6 +2,7 @@
 
 import pytest
 
+from ballot.ledger.format.entry import encode_map
 from ballot.voting import commands as c
 from ballot.voting import tables as t
 from ballot.voting.versions import version_needed
@@ -74,3 +75,10 @@ def test_the_user_and_the_address_must_be_of_one_account() -> None:
 
 def test_its_commands_wait_for_the_version_that_brought_them() -> None:
     assert [version_needed(command) for command in (enable(), use(3, 0), renew(3), disable(3))] == [9] * 4
+
+
+def test_the_public_part_has_only_the_command_and_the_user_in_this_order() -> None:
+    ledger = Ledger(LIFE.register("ada"), enable())
+    command = use(len(ledger.entries), 0)
+    [event] = accepted(ledger, command)
+    assert event.public == encode_map({"command": command.command, "user": USER})

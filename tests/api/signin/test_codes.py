@@ -2,6 +2,7 @@
 
 from unittest.mock import AsyncMock, Mock
 
+import msgspec
 import pytest
 
 from ballot.http.plumbing.limits import Limit
@@ -51,6 +52,11 @@ async def test_a_challenge_has_sixteen_bytes(codes):
     assert [(len(one.challenge), one.mail) for one in issued] == [(16, True)] * 2
 
 
+def test_what_a_code_confirms_is_stored_as_nodes_of_the_last_release_read_it():
+    fields = ["login", "voter@example.org", b"t" * 32, b"", b"", b"", 0]
+    assert msgspec.msgpack.encode(PENDING) == msgspec.msgpack.encode(fields)
+
+
 async def test_a_challenge_that_another_version_sealed_has_expired(codes, store):
     store.hmget = AsyncMock(return_value=[b"login", bytes(64), b"code", b"wrong"])
     store.script.return_value = (bytes(16), b"6", 1, 1000)
@@ -68,6 +74,7 @@ async def test_a_retry_with_its_key_gets_the_same_result_for_a_minute(codes, sto
         await codes.once(ASKED._replace(body=b"other"), carry_out)
 
 
-async def test_a_retry_is_put_off_while_the_first_attempt_runs(codes):
+async def test_a_retry_is_put_off_while_the_first_attempt_runs_but_for_twenty_seconds_at_most(codes, store):
     with refuses("Unavailable"):
         await codes.once(ASKED, lambda: codes.once(ASKED, AsyncMock(return_value=b"second")))
+    assert list(store.lifetimes.values()) == [20]

@@ -136,3 +136,8 @@ def test_a_device_token_belongs_to_one_account_and_one_device() -> None:
     changed = [bytes([data[0] ^ 1]) + data[1:], data[:-1] + bytes([data[-1] ^ 1]), data[:-1], data + b"x", b""]
     for text in (*map(b64, changed), "x", "é", "=" * 64):
         assert devices.known(ada, text) == ""
+
+
+def test_a_device_token_that_a_browser_has_stored_stays_good() -> None:
+    stored = "AAAAAAAAAAAAAAAAAAAAAL47DypTNNZNvJzV0JKMT-Dpn-_IcL8-UN1Gc9FwEr8g"
+    assert Devices(b"k" * 32).known(b"a" * 32, stored) == "00" * 16

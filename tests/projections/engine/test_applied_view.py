@@ -49,6 +49,13 @@ def test_a_signed_ballot_of_another_size_or_election_is_none() -> None:
         assert refusal(c.CastBallot(ELECTION, body)) == "MalformedBallot"
 
 
+def test_a_credential_needs_the_signature_of_its_voters_registrar() -> None:
+    issued = LOG.drafts[LOG.find("CredentialIssued")].public
+    request = ELECTION, LOG.eid, issued["voter"], issued["blinded"]
+    assert refusal(c.IssueCredential(*request, issued["blind_sig"])) == ""
+    assert refusal(c.IssueCredential(*request, bytes(384))) == "MalformedCommand"
+
+
 def recorded(body: bytes, *checked: tuple[bytes, bytes], **more: bytes) -> list[str]:
     """The tables that a node changes for a recorded ballot, while the election is open."""
     view, columns = AppliedView(), (*TABLES["elections"].columns, "at")

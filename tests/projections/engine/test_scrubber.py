@@ -40,10 +40,6 @@ async def scrubbing(dsn, monkeypatch, **constants):
         yield subject
 
 
-def test_a_long_pass_earns_a_long_rest():
-    assert [scrubber.rest_after(seconds) for seconds in (1, 60)] == [scrubber.MIN_REST_S, 6000]
-
-
 async def test_passes_follow_each_other_unasked(dsn, monkeypatch):
     scan = AsyncMock(return_value=ScrubOutcome(7))
     async with scrubbing(dsn, monkeypatch, scan_in_child=scan, FIRST_REST_S=0, MIN_REST_S=0, REST_FACTOR=1) as subject:

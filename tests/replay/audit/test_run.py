@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from ballot.ledger.decision import NewEvent
 from ballot.replay.audit.report import FINDINGS, KEPT_OF_A_NAME, LEVELS, Findings, Level, reaches
 from ballot.replay.audit.run import audit
 from ballot.replay.audit.state import HANDLERS
@@ -19,7 +20,7 @@ from tests.support.attacks.base import flipped
 from tests.support.auditing import audited, found
 from tests.support.exporting import as_bytes
 from tests.world.election import ElectionLog, trustee_election_log
-from tests.world.log import seal_drafts
+from tests.world.log import follow, seal_drafts
 
 
 def test_a_good_export_passes(log: ElectionLog) -> None:
@@ -49,6 +50,12 @@ def test_a_malformed_record_is_reported_at_the_entry_that_was_due(log: ElectionL
 
     findings = audit(records=records(), workers=1).findings
     assert [finding.index for finding in findings if finding.name == "MalformedExport"] == [entries + 1]
+
+
+@pytest.mark.parametrize(("kind", "term"), [("Genesis", 1), ("ElectionClosed", 0), ("TermOpened", 0)])
+def test_a_log_must_start_with_a_genesis_of_term_zero(log: ElectionLog, kind: str, term: int) -> None:
+    first = follow(None, NewEvent(kind, log.entries[0].public), term)
+    assert "GenesisMissing" in found(audited([EntryRecord(first.header, first.public)]))
 
 
 def test_any_flipped_bit_of_an_entry_is_noticed(log: ElectionLog) -> None:

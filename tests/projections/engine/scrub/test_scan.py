@@ -73,7 +73,9 @@ async def test_a_pass_whose_session_is_ended_has_given_way(world):
 @pytest.mark.parametrize("error", [LogDamaged, errors.DataCorrupted, errors.UndefinedTable])
 async def test_a_damaged_log_is_the_outcome_of_the_pass(world, error):
     world.walk.batches.side_effect = error("torn")
-    assert "torn" in (await one_pass()).log_damage
+    outcome = await one_pass()
+    assert "torn" in outcome.log_damage
+    assert not outcome.canary, "no table was compared"
 
 
 @pytest.mark.parametrize("lost_parts", [[], [5]])

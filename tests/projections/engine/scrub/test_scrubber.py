@@ -8,6 +8,7 @@ import pytest
 
 from ballot.projections.engine.scrub import scrubber
 from ballot.projections.engine.scrub.outcome import ScrubOutcome
+from tests.support.waiting import beside
 
 CLEAN = ScrubOutcome(7)
 
@@ -28,6 +29,10 @@ def node(monkeypatch):
 
 def scrubber_of(node):
     return scrubber.Scrubber(node, Mock(), SimpleNamespace(findings=[]))
+
+
+def test_a_long_pass_earns_a_long_rest():
+    assert [scrubber.rest_after(seconds) for seconds in (1, 60)] == [scrubber.MIN_REST_S, 6000]
 
 
 async def asked_after(subject, node, *, void):
@@ -90,3 +95,16 @@ async def test_lost_parts_are_fetched_fifty_at_a_time(node, monkeypatch):
     indexes = list(range(1, 102))
     await stored_after(node, monkeypatch, ScrubOutcome(200, lost_parts=indexes), CLEAN)
     assert [call.args[0] for call in node.parts.repair.await_args_list] == [indexes[:50], indexes[50:100], [101]]
+
+
+async def test_whoever_wants_a_pass_now_waits_for_its_end(node, monkeypatch):
+    scan = AsyncMock(return_value=CLEAN)
+    monkeypatch.setattr(scrubber, "scan_in_child", scan)
+    monkeypatch.setattr(scrubber, "POLL_S", 0)
+    monkeypatch.setattr(scrubber, "store_outcome", AsyncMock())
+    monkeypatch.setattr(scrubber, "load_record", AsyncMock())
+    subject = scrubber_of(node)
+    subject.start()
+    async with beside(node.tasks.pop()):
+        await subject.run_now()
+        assert scan.await_count == 1
