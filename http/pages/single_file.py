@@ -23,9 +23,11 @@ _LIST = re.compile(r"(?:^|(?<=[;}]))export ?\{(?P<names>[^}]*)\};?$", re.M)
 _DECLARED = re.compile(
     r"^export (?=(?:async )?(?:const|var|class|function\*?) (?:(?P<name>\w+)|\[(?P<names>[\w, ]+)\]))", re.M
 )
-_LATER = re.compile(r'(?:(?<==> )|(?<=await ))import\("([^"]+)"\)')
-_LATER_BY_NAME = re.compile(r"(?<=await )import\(`(?P<before>[\w./-]+)/(?P<name>\$\{\w+\})/(?P<after>[\w./-]+)`\)")
-"""An import whose folder is chosen when the page runs. The module is packed from every folder that has it."""
+_LATER = re.compile(r"/\*\*\s.*?\*/|\bimport\(\s*(?P<path>([\"'`]).*?\2)[\s,]*\)", re.S)
+"""A lazy import. JSDoc is matched too, without a `path`, so that the imports of types in it are passed over."""
+_PATH = re.compile(r'"(?P<path>[^"]+)"')
+_PATH_BY_NAME = re.compile(r"`(?P<before>[\w./-]+)/(?P<name>\$\{\w+\})/(?P<after>[\w./-]+)`")
+"""A path whose folder is chosen when the page runs. The module is packed from every folder that has it."""
 _LEFT = re.compile(r"^(?:import|export)\b(?! let ).*", re.M)
 _LINK = re.compile(r' *<link rel="(?P<rel>\w+)" href="(?P<href>[^"]+)" />\n')
 _SCRIPT = re.compile(r' *<script type="module" src="(?P<src>[^"]+)"></script>\n')
@@ -76,14 +78,7 @@ class _Modules:
             return self.add(normpath(PurePosixPath(path).parent / other))
 
         def later(found: re.Match[str]) -> str:
-            self._later.append(normpath(PurePosixPath(path).parent / found[1]))
-            return f'$load("{self._later[-1]}")'
-
-        def later_by_name(found: re.Match[str]) -> str:
-            before = normpath(PurePosixPath(path).parent / found["before"])
-            modules = self._folder.glob(f"{before}/*/{found['after']}")
-            self._later += sorted(module.relative_to(self._folder).as_posix() for module in modules)
-            return f"$load(`{before}/{found['name']}/{found['after']}`)"
+            return self._load_later(path, found["path"]) if found["path"] else found[0]
 
         def taken(found: re.Match[str]) -> str:
             source = beside(found["path"])
@@ -104,13 +99,27 @@ class _Modules:
         code = _LIST.sub(listed, _PASSED_ON.sub(passed_on, _IMPORT.sub(taken, code)))
         declared = [found["name"] or found["names"] for found in _DECLARED.finditer(code)]
         given.update(_pairs(", ".join(declared)))
-        code = _LATER_BY_NAME.sub(later_by_name, _LATER.sub(later, _DECLARED.sub("", code)))
+        code = _LATER.sub(later, _DECLARED.sub("", code))
         if left := _LEFT.search(code):
             raise PackError(f"{path}: {left[0]}")
         self._exports[path] = set(given)
         answer = ", ".join(f"{shown}: {name}" for shown, name in given.items())
         # An importer would not see a value that changes after it was exported.
         return f"async () => {{\n{code.replace('export let ', 'let ')}\nreturn {{ {answer} }};\n}}"
+
+    def _load_later(self, importer: str, argument: str) -> str:
+        """Notes the modules that `import(argument)` may load, and returns the code in its place. Raises PackError."""
+        folder = PurePosixPath(importer).parent
+        if match := _PATH.fullmatch(argument):
+            path = normpath(folder / match["path"])
+            self._later.append(path)
+            return f'$load("{path}")'
+        if match := _PATH_BY_NAME.fullmatch(argument):
+            before = normpath(folder / match["before"])
+            modules = self._folder.glob(f"{before}/*/{match['after']}")
+            self._later += sorted(module.relative_to(self._folder).as_posix() for module in modules)
+            return f"$load(`{before}/{match['name']}/{match['after']}`)"
+        raise PackError(f"{importer}: import({argument})")
 
     def _taken(self, source: str, names: str) -> str:
         pairs = _pairs(names)

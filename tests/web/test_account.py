@@ -3,12 +3,15 @@
 import pytest
 from playwright.async_api import expect
 
+from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64
 from tests.stories.people import confirm, look, press, says
 from tests.support.api.accounts import NEW, create, organiser, script
 from tests.support.api.second_step import App, Clock, set_up_app
 from tests.support.pages.booth import sign_in
-from tests.support.town import PASSWORD, refusal
+from tests.support.pages.public import made
+from tests.support.town import FRUIT, PASSWORD, refusal
+from tests.support.waiting import PATIENCE_S
 from tests.web.console import signed_in
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -167,3 +170,20 @@ async def test_the_page_for_erasure_and_the_javascript_client_ask_for_it(pages, 
         await give_second_step(page, app.code())
         await says(page, "Erase")
         await expect(page.locator("#code")).to_have_count(0)
+
+
+async def test_the_console_in_a_file_asks_for_the_second_step_and_shows_a_result(pages, clock, tmp_path):
+    town = pages.town
+    owner, election = await organiser(town)
+    committee = Organiser(owner.api)
+    await committee.upload_roll(election, ["ada@example.org"])
+    await committee.open(election)
+    await committee.close(election)
+    await committee.wait_for(election, ["tallied"], PATIENCE_S)
+    app = await set_up_app(owner, clock)
+    _, file = made(tmp_path, "manage", pages.url)
+    async with pages.at(f"{file.as_uri()}#{b64(election)}/results") as page:
+        await sign_in(page, town, owner.email)
+        await give_second_step(page, app.code())
+        await says(page, FRUIT.text, "More actions")
+        await look(page, "result-in-a-file")

@@ -6,7 +6,6 @@ import pytest
 from click.testing import CliRunner
 
 from ballot.http.pages.single_file import PackError, single_file
-from ballot.http.pages.static import FOLDER
 from ballot.ledger.format.base64url import b64
 from ballot.node.pages_cli import pages as command
 from tests.stories.console import change, review
@@ -17,6 +16,21 @@ from tests.web.controls import choose_from_menu
 from tests.web.shots import Pages
 
 EMAIL = "saved@example.org"
+
+
+def pack(folder: Path, code: str) -> bytes:
+    """Packs a page whose module has this code, and may import `other.mjs`."""
+    page = folder / "vote"
+    page.mkdir()
+    (page / "index.html").write_text(
+        '    <meta charset="utf-8" />\n'
+        '    <link rel="icon" href="mark.svg" />\n'
+        '    <script type="module" src="main.mjs"></script>\n'
+    )
+    (page / "mark.svg").write_text("<svg />")
+    (page / "main.mjs").write_text(f"{code}\n")
+    (page / "other.mjs").write_text("export let changing = 1;\n")
+    return single_file(folder, "vote", ["https://n1.example.org"])
 
 
 @pytest.mark.parametrize("page", ["vote", "meeting", "trustee", "manage"])
@@ -36,15 +50,32 @@ def test_an_address_that_is_none_is_refused(address: str) -> None:
 
 @pytest.mark.parametrize(
     "code",
-    ['import one from "./other.mjs";', "export default 1;", 'import { changing } from "./other.mjs";'],
+    [
+        'import one from "./other.mjs";',
+        "export default 1;",
+        'import { changing } from "./other.mjs";',
+        "const other = await import('./other.mjs');",
+        "const other = await import(`./${name}.mjs`);",
+    ],
 )
 def test_a_module_that_cannot_be_packed_is_refused_and_not_half_packed(tmp_path: Path, code: str) -> None:
-    (tmp_path / "vote").mkdir()
-    (tmp_path / "vote" / "index.html").write_bytes((FOLDER / "vote" / "index.html").read_bytes())
-    (tmp_path / "vote" / "main.mjs").write_text(f"{code}\n")
-    (tmp_path / "vote" / "other.mjs").write_text("export let changing = 1;\n")
     with pytest.raises(PackError):
-        single_file(tmp_path, "vote", ["https://n1.example.org"])
+        pack(tmp_path, code)
+
+
+@pytest.mark.parametrize(
+    ("code", "is_packed"),
+    [
+        ('const other = await import("./other.mjs");', True),
+        ('const loading = isNeeded ? import("./other.mjs") : null;', True),
+        ('const [other] = await Promise.all([import("./other.mjs")]);', True),
+        ('/** Loads it. */ import("./other.mjs").then(/** @param {any} other */ (other) => other);', True),
+        ("const loading = import(`../${folder}/other.mjs`);", True),
+        ('/**\n * @type {import("./other.mjs").Other}\n */\nlet other;', False),
+    ],
+)
+def test_a_lazy_import_is_packed_wherever_it_stands_unless_it_names_a_type(tmp_path, code, is_packed) -> None:
+    assert (b'"vote/other.mjs": async' in pack(tmp_path, code)) == is_packed
 
 
 @pytest.mark.cluster
