@@ -117,7 +117,7 @@ slow-test: $(STAMP) $(NODE_STAMP) ## run the tests that start no server but take
 cluster-test: $(STAMP) $(NODE_STAMP) ## run the other tests that start real servers, with one story and the README's commands
 	$(TEST_FILES) --tier=cluster
 
-extended-test: $(STAMP) $(NODE_STAMP) ## run what CI leaves out of test-all: stories, random clubs, whole hosts, older upgrades
+extended-test: $(STAMP) $(NODE_STAMP) ## run what CI leaves out of test-all: stories, rare features, whole hosts, older upgrades
 	$(TEST_FILES) --tier=extended
 
 story-test: $(STAMP) $(NODE_STAMP) ## run only the stories, in which made-up organisations hold their votes with real settings

@@ -27,7 +27,7 @@ def test_the_manual_installs_a_server_with_the_commands_of_the_readme() -> None:
     assert installation in (ROOT / "README.md").read_text()
 
 
-@pytest.mark.parametrize("scheme", DEMOS)
+@pytest.mark.parametrize("scheme", ["blind", pytest.param("mixnet", marks=pytest.mark.extended)])
 def test_the_demo_runs_a_whole_election_and_says_so_on_its_last_line(scheme: str, tmp_path: Path) -> None:
     """The first runs exactly as typed. For the mix-net, the servers need not look for primes again."""
     done = subprocess.run(

@@ -108,6 +108,7 @@ async def as_bad_leader(town: Town, command: bytes) -> Answer:
                 return answer
 
 
+@pytest.mark.extended
 def test_a_leader_that_swaps_ballots_on_the_board_is_replaced_and_so_is_its_board(town: Town) -> None:
     """On a busy machine it may lose its office before it gets to the board: then there is another election."""
     town.cluster.needs_restart = True
@@ -362,6 +363,7 @@ def own_town() -> Iterator[Town]:
     yield from running_town(BadCluster, BALLOT_DRILLS="1")
 
 
+@pytest.mark.extended
 async def test_a_leader_that_does_not_close_on_time_loses_the_lead_and_cannot_take_it_back(own_town: Town) -> None:
     """It also stops speaking to one follower, so that only the other one knows who leads."""
     town = own_town

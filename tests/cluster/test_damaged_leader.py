@@ -13,7 +13,7 @@ from tests.support.town import running_town
 from tests.support.waiting import until
 from tests.world.keys import quick_ballot_key
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 
 @pytest.fixture(scope="module")
@@ -60,7 +60,6 @@ async def test_a_leader_that_gives_a_second_credential_stops_serving_and_the_res
     assert not (await trio.audit()).passed
 
 
-@pytest.mark.extended
 async def test_voting_goes_on_after_a_leader_has_closed_by_a_wrong_deadline(trio):
     voter = await trio.voter()
     election = await trio.opened([voter])

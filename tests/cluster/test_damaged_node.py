@@ -38,6 +38,7 @@ async def until_all_are_sound(town):
     assert await town.agrees()
 
 
+@pytest.mark.extended
 async def test_ballots_survive_when_one_of_their_two_copies_is_emptied_while_the_other_is_offline(trio):
     admin = await trio.admin()
     voters = [await trio.voter() for _ in range(3)]
@@ -174,6 +175,7 @@ async def test_every_monitor_fails_while_one_node_has_damaged_tables(trio):
     await until_all_are_sound(trio)
 
 
+@pytest.mark.extended
 async def test_a_leader_that_has_lost_the_row_of_a_ballot_publishes_no_board(trio):
     voters = [await trio.voter() for _ in range(5)]
     election = await trio.opened(voters)

@@ -10,7 +10,7 @@ from tests.support.ledgers import answers, empty_volumes, logs_agree, refused, r
 from tests.support.town import FAILOVER, running_town
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 
 @pytest.fixture(scope="module")

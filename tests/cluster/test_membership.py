@@ -31,7 +31,7 @@ from tests.support.ledgers import (
 )
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 
 @pytest.fixture(scope="module")

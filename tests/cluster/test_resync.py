@@ -23,7 +23,7 @@ from tests.support.ledgers import (
 from tests.support.tampering import tamper
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 NUMBERS = itertools.count()
 
@@ -119,7 +119,6 @@ async def test_the_next_start_finishes_an_interrupted_resync(cluster):
     await check_rejoined(cluster, node)
 
 
-@pytest.mark.extended
 async def test_a_changed_tile_names_the_rebuild(cluster):
     node = cluster.nodes[0]
     await register(node, 260)
@@ -132,7 +131,6 @@ async def test_a_changed_tile_names_the_rebuild(cluster):
     await check_rejoined(cluster, node)
 
 
-@pytest.mark.extended
 async def test_no_node_is_emptied_while_another_has_damage_that_only_a_scrub_finds(cluster):
     node, peer, _ = cluster.nodes
     gap = (await register(peer, 7))[3]

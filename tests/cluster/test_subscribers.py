@@ -10,7 +10,7 @@ from ballot.client.events import events
 from tests.support import node
 from tests.support.waiting import beside, until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.failover]
+pytestmark = [pytest.mark.cluster, pytest.mark.failover, pytest.mark.extended]
 
 SUBSCRIBER = """
 import { Ballot } from "./web/protocol/client.mjs";

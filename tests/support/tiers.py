@@ -14,7 +14,7 @@ TIERS = {
 }
 THE_REST = """\
   .ci/run              these, and most tests with servers and browsers
-  make extended-test   what CI leaves out: stories, random clubs, whole hosts, older upgrades
+  make extended-test   what CI leaves out: stories, rare features, whole hosts, older upgrades
   make test-all        both
   make test-long       rare procedures and long searches"""
 

@@ -14,7 +14,7 @@ from tests.support.pages.club import club as club
 from tests.support.pages.record import vote
 from tests.web.controls import choose_from_menu
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 OUTVOTED = "could pass with more No than Yes"
 

@@ -22,7 +22,7 @@ from tests.web.console import signed_in
 from tests.web.desk import choose_item
 from tests.web.shots import SIZES, SMALL, Pages, flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 LAPTOP = {"width": 1366, "height": 768}
 PASSPHRASE = "seven green apples on a wall"  # noqa: S105
@@ -164,7 +164,6 @@ async def test_the_code_file_signs_a_paper_form_for_the_present_wording(town, co
     assert [(given["subject"], given["answer"]) for given in proxy["directions"]["answers"]] == [(FEES, "no")]
 
 
-@pytest.mark.extended
 async def test_a_paper_form_has_an_elections_ballot(pages: Pages) -> None:
     assembly = await Assembly.begun(pages.town, Owner("Ada"), [Owner("Berg")])
     await assembly.chair.add_vote({"questions": [ballot("approval")]})

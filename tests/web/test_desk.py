@@ -166,6 +166,7 @@ async def test_many_warnings_stay_in_sight_together(pages: Pages) -> None:
         await is_all_in_sight(page, "crowded", IN_SIGHT.replace(" .now-facts,", ""))
 
 
+@pytest.mark.extended
 async def test_an_earlier_vote_is_annulled_and_a_motion_keeps_its_old_wording(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting()
@@ -189,6 +190,7 @@ async def test_an_earlier_vote_is_annulled_and_a_motion_keeps_its_old_wording(to
     assert (await accounts.results())["annulled"] == "The sum was wrong."
 
 
+@pytest.mark.extended
 async def test_a_vacant_seat_is_stated_and_its_only_nominee_faces_yes_and_no(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting()
@@ -211,6 +213,7 @@ async def test_a_vacant_seat_is_stated_and_its_only_nominee_faces_yes_and_no(tow
     assert (await further_round.get())["questions"][0]["options"] == ["Cy", "None of these"]
 
 
+@pytest.mark.extended
 async def test_the_desk_leads_from_an_office_that_is_still_open_to_its_repeat(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting(["Bo"], one_office=True, quorum=4, needs_quorum=True)
@@ -244,6 +247,7 @@ async def test_the_summary_leads_to_the_letters_until_they_are_printed(town, con
         await expect(sue.page.locator(".draft-summary button.main")).to_have_text("Go to the room")
 
 
+@pytest.mark.extended
 async def test_a_ballot_of_two_offices_without_a_quorum_is_repeated_whole(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting(["Di"], one_office=True, quorum=4, needs_quorum=True)
@@ -257,6 +261,7 @@ async def test_a_ballot_of_two_offices_without_a_quorum_is_repeated_whole(town, 
         await says(sue.page, "The vote had no quorum.", "Ada · Bo", "Ada · Cy", "Open the vote for 3 members")
 
 
+@pytest.mark.extended
 async def test_dropping_an_item_undoes_its_declaration(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting()
@@ -280,6 +285,7 @@ async def test_dropping_an_item_undoes_its_declaration(town, console) -> None:
     assert (await librarian.get())["status"] == "cancelled"
 
 
+@pytest.mark.extended
 async def test_the_agenda_drops_an_item_that_was_declared_or_ruled_on(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting()
@@ -303,6 +309,7 @@ async def drafted_runoff(committee: Committee, meeting: str) -> tuple[Vote, Vote
     return first, await first.make("/second-round")
 
 
+@pytest.mark.extended
 async def test_an_annulled_runoff_does_not_bring_back_who_withdrew(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting()
@@ -323,6 +330,7 @@ async def test_an_annulled_runoff_does_not_bring_back_who_withdrew(town, console
     assert not any("Ada" in question["options"] for question in drafted)
 
 
+@pytest.mark.extended
 async def test_a_runoff_that_a_withdrawal_settles_is_discarded(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting()
@@ -346,6 +354,7 @@ async def test_a_runoff_that_a_withdrawal_settles_is_discarded(town, console) ->
     assert winners(await first.results()) == [["Bo"]]
 
 
+@pytest.mark.extended
 async def test_a_lone_candidate_is_elected_without_a_vote_unless_she_stands_twice(pages: Pages) -> None:
     committee = await Committee.of(pages.town)
     meeting = await committee.meeting(one_office=True)
@@ -387,6 +396,7 @@ async def test_a_stale_desk_shows_new_business_before_it_ends_the_meeting(town, 
         await says(page, "Print the minutes")
 
 
+@pytest.mark.extended
 async def test_the_desk_warns_of_a_wording_whose_amendment_was_annulled(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting()
@@ -406,6 +416,7 @@ async def test_the_desk_warns_of_a_wording_whose_amendment_was_annulled(town, co
         await expect(page.locator("#amending")).to_contain_text("subscription")
 
 
+@pytest.mark.extended
 async def test_a_stale_desk_does_not_open_a_motion_whose_amendment_was_carried(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting()

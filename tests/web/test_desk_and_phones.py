@@ -20,7 +20,7 @@ from tests.web.controls import choose_from_menu, go
 from tests.web.desk import move_on
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 FRANCE, POLAND = "france@congress.example", "poland@congress.example"
 
@@ -185,7 +185,6 @@ async def arrivals_do_not_make_the_desk_read_results_again(chair, page, ids):
     raise AssertionError("the desk reads everything at every arrival")
 
 
-@pytest.mark.extended
 async def test_the_chair_runs_a_meeting_from_one_desk_on_a_laptop(club):
     town = club.town
     chair, meeting = await called(town, "ann@desk.example,Ann", proxies=1, quorum=2)

@@ -21,7 +21,7 @@ from tests.web.controls import go
 from tests.web.result import close_dialog
 from tests.world.rounds import motion, office
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 @dataclass

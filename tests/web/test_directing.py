@@ -14,7 +14,7 @@ from tests.support.holders import Assembly, Owner
 from tests.support.meetings import motion
 from tests.web.shots import SIZES, SMALL, flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 ROOF = motion("That £30,000 be spent on the roof") | {"full_text": "The work is given to Hale & Sons."}
 OTHERS = [motion("That the accounts be approved"), motion("That dogs be allowed in the garden")]
@@ -107,7 +107,6 @@ async def test_a_member_gives_and_directs_her_proxy_in_one_visit_and_answers_a_r
             await says(phone, "Cannot come?")
 
 
-@pytest.mark.extended
 async def test_an_absent_members_form_follows_the_meeting_and_keeps_its_ticks(pages):
     ada = Owner("Ada")
     assembly = await Assembly.begun(pages.town, Owner("Margaret Hale"), [ada])
@@ -140,9 +139,7 @@ async def test_a_stale_tab_saves_only_its_own_change(pages):
         await expect(phone.locator(".given-answers dd")).to_have_text(["No", "Abstain"])
 
 
-@pytest.mark.parametrize(
-    "has_codes", [pytest.param(False, marks=pytest.mark.extended), True], ids=["by mail", "with codes"]
-)
+@pytest.mark.parametrize("has_codes", [False, True], ids=["by mail", "with codes"])
 async def test_a_member_marks_each_elections_own_ballot(pages, has_codes):
     ada = Owner("Ada")
     assembly = await Assembly.begun(pages.town, Owner("Margaret Hale"), [ada], has_codes=has_codes)

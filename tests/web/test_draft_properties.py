@@ -14,7 +14,7 @@ from tests.support.drafting import STUDENT, Committee, contest, names_in, refuse
 from tests.support.drafts.detours import EMPLOYERS, PEOPLE, Course, random_plan, with_mistakes
 from tests.support.drafts.properties import BALLOT, part, seeded
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 @pytest.fixture

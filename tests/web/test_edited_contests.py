@@ -16,7 +16,7 @@ from tests.support.town import refusal
 from tests.web.desk import move_on
 from tests.world.rounds import office
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 async def save(page):

@@ -9,7 +9,7 @@ from tests.support.pages.chair import ids_of
 from tests.support.pages.phones import arrive, called, look, motion, sign_in
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 BOARD = {"method": "approval", "options": ["Ada", "Bo", "Cy"], "max_choices": 2, "rules": {"seats": 2}}
 

@@ -27,6 +27,7 @@ WATCH_FOR_THE_FORM = """() => new MutationObserver(() => {
 }).observe(document.body, { childList: true, subtree: true })"""
 
 
+@pytest.mark.extended
 async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of_hands(club):
     town = club.town
     chair, [ann] = await called(town, 1)
@@ -91,6 +92,7 @@ async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of
         await expect(page.locator(".minutes")).to_contain_text("Took part: 3 of 3 (100%). Of these, 2 voted by show of")
 
 
+@pytest.mark.extended
 async def test_the_chair_is_warned_before_hands_leave_one_phone_alone_and_before_a_repeat(club):
     town = club.town
     chair, [ann] = await called(town, 1)

@@ -73,6 +73,7 @@ async def test_the_same_for_all_leaves_out_members_who_gave_instructions(pages):
 
 
 @pytest.mark.parametrize("status", [None, 503], ids=["no connection", "busy server"])
+@pytest.mark.extended
 async def test_the_ballots_appear_although_a_request_for_the_holders_messages_fails(pages, status):
     assembly, vote, _ = await directed(pages.town, ["yes", "no"])
     async with phone_of(pages, assembly) as phone:
@@ -83,6 +84,7 @@ async def test_the_ballots_appear_although_a_request_for_the_holders_messages_fa
 
 
 @pytest.mark.parametrize(("scheme", "has_codes"), [("blind", True), ("open", False), ("mixnet", False)])
+@pytest.mark.extended
 async def test_one_step_casts_each_ballot_once_through_a_lost_connection_and_a_reload(pages, scheme, has_codes):
     answers = ["yes", "yes", "yes", "no", "no", "abstain"]
     assembly, vote, _ = await directed(pages.town, answers, scheme, has_codes=has_codes)
@@ -123,6 +125,7 @@ async def test_one_step_casts_each_ballot_once_through_a_lost_connection_and_a_r
     assert await pages.town.cast_count(vote) == 7
 
 
+@pytest.mark.extended
 async def test_the_phone_follows_members_warns_of_rare_weights_and_asks_before_a_departure(pages):
     assembly, vote, members = await directed(pages.town, ["no"] * 8, "mixnet", weights=[10, 20])
     abel, _, cruz, dahl, egan, *_ = members
@@ -155,6 +158,7 @@ async def test_the_phone_follows_members_warns_of_rare_weights_and_asks_before_a
     assert await totals(assembly, vote) == [[10 + 1, 20 + 3]]
 
 
+@pytest.mark.extended
 async def test_after_a_rewording_the_holder_decides_once_for_each_group(pages):
     answers = ["yes", "yes", "no", "no", "no", "yes"]
     assembly, vote, members = await directed(pages.town, answers, questions=[ROOF, CHAIR])
@@ -179,6 +183,7 @@ async def test_after_a_rewording_the_holder_decides_once_for_each_group(pages):
 
 
 @pytest.mark.parametrize(("scheme", "details"), [("mixnet", "weight 2 2 1 0"), ("open", "Yes Abel, Berg, Dahl")])
+@pytest.mark.extended
 async def test_at_a_show_of_hands_the_phone_gives_the_totals_to_announce(pages, scheme, details):
     answers = ["yes", "yes", "no", "yes", "abstain", None]
     assembly, vote, members = await directed(pages.town, answers, scheme, weights=[2, 2, 2])
@@ -191,6 +196,7 @@ async def test_at_a_show_of_hands_the_phone_gives_the_totals_to_announce(pages, 
     await assembly.annul(vote)
 
 
+@pytest.mark.extended
 async def test_a_holder_gives_several_votes_to_one_person_on_her_directed_ballots(pages):
     rules = {"lists": [{"name": "Harbour", "candidates": ["Jo", "Ida"]}], "formula": "dhondt", "exhausted": "vacant"}
     council = CHAIR | {"method": "open_list", "max_choices": 3, "rules": rules}
@@ -205,6 +211,7 @@ async def test_a_holder_gives_several_votes_to_one_person_on_her_directed_ballot
     assert await totals(assembly, vote) == [[1, 1], [2, 4]]
 
 
+@pytest.mark.extended
 async def test_answers_on_a_lone_candidate_stay_in_sight_when_she_gains_a_rival(pages):
     members = [Owner(name) for name in NAMES[:4]]
     assembly = await Assembly.begun(pages.town, Owner("Ada"), members)
@@ -229,6 +236,7 @@ async def test_answers_on_a_lone_candidate_stay_in_sight_when_she_gains_a_rival(
     assert await totals(assembly, vote) == [[2, 3]]
 
 
+@pytest.mark.extended
 async def test_answers_on_a_lone_candidate_name_him_when_somebody_else_takes_his_place(pages):
     members = [Owner(name) for name in NAMES[:2]]
     assembly = await Assembly.begun(pages.town, Owner("Ada"), members)

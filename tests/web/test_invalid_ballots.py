@@ -12,7 +12,7 @@ from ballot.voting.definitions.question import Question
 from tests.support.examples import vote_with_random_seed
 from tests.web.shots import Pages, flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 CHAIR = Question("Who chairs?", "plurality", ["Ada", "Bo", "Cy"], 1, {"needs": ">1/2"})
 INVALID = "1 online ballot was invalid."

@@ -12,7 +12,7 @@ from tests.support.waiting import PATIENCE_S
 from tests.web.polls import cast
 from tests.web.shots import SMALL
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 PEOPLE = ["Ines Albrecht", "Jan Okafor", "Kai Lindqvist", "Lea Moreau"]
 LISTS = [{"name": "Harbour", "candidates": PEOPLE[1::-1]}, {"name": "Meadow", "candidates": PEOPLE[2:]}]

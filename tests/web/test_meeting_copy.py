@@ -15,7 +15,7 @@ from tests.web.console import signed_in
 from tests.web.controls import go
 from tests.web.list_table import leave_table, open_table, use_column
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 SINGERS = [
     {"number": "007", "name": "=Ann Lee", "email": "ann@choir.example", "weight": 1.125, "group": "Alto"},

@@ -29,7 +29,7 @@ from tests.web.controls import choose_from_menu, go
 from tests.web.desk import move_on
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town, pytest.mark.extended]
 
 ANN, BOB, CY = (f"{name}@mishap.example" for name in ("ann", "bob", "cy"))
 
@@ -97,7 +97,6 @@ async def the_chair_is_told_of_an_offer_and_confirms_it(desk: Page) -> None:
     await expect(desk.locator("text=not accepted yet")).to_have_count(0)
 
 
-@pytest.mark.extended
 async def test_a_meeting_goes_on_whatever_happens_to_its_members(club: Club) -> None:
     town = club.town
     chair, meeting = await called(town, f"{ANN},Ann;{BOB},Bob;{CY},Cy", proxies=2)
@@ -221,7 +220,6 @@ async def the_holder_votes_twice(phone: Page, desk: Page, code: str) -> None:
     assert await phone.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
 
 
-@pytest.mark.extended
 async def test_a_code_is_replaced_during_a_vote_and_a_refused_replacement_changes_nothing(club: Club) -> None:
     town = club.town
     chair = await town.organiser.call_meeting("Allotment holders", proxies=1)

@@ -20,7 +20,7 @@ from tests.web.controls import go
 from tests.web.desk import TITLE, move_on
 from tests.web.shots import SIZES, flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 async def move_amendment(hall, page, text, motion_id):
@@ -155,7 +155,6 @@ async def test_the_minutes_name_tellers_floor_candidates_and_the_votes_that_each
     await chair.end()
 
 
-@pytest.mark.extended
 async def test_with_codes_a_substitute_is_one_step_and_printing_asks_for_the_names(club):
     chair = await club.town.organiser.call_meeting("Assembly")
     await chair.add_vote(motion("Join the coalition?"))

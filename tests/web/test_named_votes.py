@@ -21,7 +21,7 @@ from tests.web.controls import go
 from tests.web.desk import move_on
 from tests.world.paper import batch
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 NAMES = ("Ann Abel", "Bo Berg", "Cy Cole", "Di Dorn")
 QUESTIONS = [
@@ -128,7 +128,6 @@ async def raise_hand_and_close(town, vote, member):
     await town.organiser.wait_for(vote, ["tallied"], PATIENCE_S)
 
 
-@pytest.mark.extended
 async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_path):
     town = pages.town
     chair = await town.organiser.call_meeting("Owners' meeting")

@@ -10,7 +10,7 @@ from tests.support.town import FRUIT
 from tests.web.polls import HARBOUR, Polls, cast, choose
 from tests.web.shots import SMALL, flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 CLOSES_STORAGE = """
 const open = IDBFactory.prototype.open, opened = [];

@@ -16,7 +16,7 @@ from tests.support.pages.record import Hall, count_papers, folder_for, in_order,
 from tests.support.waiting import until
 from tests.web.shots import SIZES
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 ARABIC_NAME = "سلمى حداد"
 ARABIC_MOTION = "تدفع الجمعية إلى شركة Acme مبلغ 500 يورو."

@@ -63,6 +63,7 @@ async def each_failure_has_its_words(page, provider, email):
     assert await flaws(page) == []
 
 
+@pytest.mark.extended
 async def test_after_failed_attempts_a_voter_comes_back_to_the_election_and_votes(pages, provider):
     town, email, asked = pages.town, newcomer(pages.town), []
     election = b64(await town.open_for([email]))
@@ -89,6 +90,7 @@ async def test_an_answer_for_another_browser_is_refused_and_leaves_the_address_b
         assert page.url == f"{pages.url}/signin/"
 
 
+@pytest.mark.extended
 async def test_beside_it_a_mailed_code_lets_a_voter_with_a_letter_in_while_the_provider_is_down(pages, provider):
     town, email = pages.town, newcomer(pages.town)
     provider.make_unknown_to(town.cluster.nodes[1])

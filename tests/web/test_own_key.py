@@ -14,7 +14,7 @@ from tests.support.pages.club import Club
 from tests.support.pages.club import club as club
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 PASSPHRASE = "four words of my own"  # noqa: S105
 KEEP = ("Keep your key file", "The corrected vote is not counted yet")
@@ -42,7 +42,6 @@ async def give_key(page: Page, file: Path) -> None:
     await page.get_by_label("Passphrase", exact=True).fill(PASSPHRASE)
 
 
-@pytest.mark.extended
 async def test_she_opens_corrects_and_counts_on_two_devices(club: Club, tmp_path: Path) -> None:
     town, voter = club.town, await club.town.voter()
     first, old_key, new_key = await club.draft(voter.account.email), tmp_path / "old.json", tmp_path / "new.json"

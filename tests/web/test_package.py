@@ -17,7 +17,7 @@ from tests.support.links import mailed_link
 from tests.support.mix_town import open_mixnet
 from tests.web.serve import MEDIA, listening
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 ROOT = Path(__file__).parents[2]
 TOOLS = ROOT / "node_modules" / ".bin"

@@ -71,6 +71,7 @@ async def eve_moves_and_her_link_ends(polls: Polls, phone, election: bytes, link
     await (await follow(polls, phone, await mailed_link(town, election, address))).wait_for_selector(".recorded")
 
 
+@pytest.mark.extended
 async def test_a_family_votes_on_one_phone_each_with_a_link_of_their_own(polls: Polls) -> None:
     town, domain = polls.town, f"family{next(polls.town.numbers)}.example"
     mailboxes = {"Ann": "ann", "Bo": "bo", "Cy": "both", "Dee": "both", "Eve": "eve"}

@@ -16,7 +16,7 @@ from tests.support.pages.codes import give_file, list_with_code_file, print_lett
 from tests.support.pages.phones import motion
 from tests.web.controls import go
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 SEED = int(os.environ.get("SEARCH_SEED", "1"))
 SEARCH = settings(max_examples=2, phases=[Phase.generate], database=None, deadline=None)

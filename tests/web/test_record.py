@@ -23,7 +23,7 @@ from tests.web.shots import SIZES, flaws
 from tests.world.corrected import changed_list_log, shrunk_log
 from tests.world.meeting import MEETING
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 QUESTIONS = [
     Question("Sell the boathouse?", "motion", ["Yes", "No"], 1, {"quorum": "1/2", "quorum_by": "weight"}),

@@ -15,6 +15,8 @@ from tests.world.cluster import MemoryCluster, MemoryLine
 from tests.world.election import ELECTION
 from tests.world.log import node_record
 
+pytestmark = pytest.mark.slow
+
 BELIEVED = "believed"
 UNCONFIRMED = "UnconfirmedRecovery"
 every_first_step = pytest.mark.parametrize("step", ["entry", "opening", "receipt"])

@@ -43,7 +43,6 @@ async def send_example(page, operation, election=None, **changes):
     return answer
 
 
-@pytest.mark.extended
 async def test_a_reader_registers_logs_in_and_holds_an_election_with_the_examples(pages):
     town, email, asked = pages.town, "reader@example.org", []
     async with pages.at("about:blank") as page:

@@ -16,7 +16,7 @@ from tests.support.pages.club import club as club
 from tests.support.waiting import until
 from tests.web.controls import choose_from_menu
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(club, console):

@@ -12,7 +12,7 @@ from tests.web.console import signed_in
 from tests.web.desk import choose_item
 from tests.web.result import close_dialog
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 async def test_a_phone_has_the_desks_numbers_and_tells_amendments_and_repeats_apart(pages, console):

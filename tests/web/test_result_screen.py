@@ -13,7 +13,7 @@ from tests.support.pages.record import vote
 from tests.web.console import signed_in
 from tests.web.result import close_dialog, open_rulings, result_action
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 ADA, BO, CY = [0], [1], [2]
 TRANSLATABLE = """(name) => [...document.querySelectorAll("main *")]

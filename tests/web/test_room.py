@@ -68,7 +68,6 @@ async def the_chair_sees_both_counts_and_adds_the_halves(desk, tilda, theo):
     await press(desk, "Record the hands")
 
 
-@pytest.mark.extended
 async def test_a_show_of_hands_is_counted_by_two_tellers_and_recorded_by_the_chair(club):
     town = club.town
     chair, meeting = await called(town, f"{HOLDER},Ann", proxies=1, audience="everyone")

@@ -11,7 +11,7 @@ from tests.support.meetings import count_hands, motion
 from tests.web.console import signed_in
 from tests.web.shots import flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 AMENDS = "Amendment to: Spend £30,000 on the roof"
 

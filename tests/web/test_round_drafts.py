@@ -13,7 +13,7 @@ from tests.support.pages.chair import look
 from tests.support.pages.editor import saved
 from tests.web.controls import choose_from_menu
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 async def test_a_newcomer_is_asked_for_her_employer_and_only_she_can_be_removed(town, console):

@@ -15,7 +15,7 @@ from tests.web.result import open_rulings
 from tests.world.election import Voter
 from tests.world.rounds import Rounds, office
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 QUORUM = "Announced: Quorum: at least 5 of the voters must take part. On the ballot: no special rule."
 

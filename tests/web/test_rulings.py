@@ -14,7 +14,7 @@ from tests.support.nominating import NAMES, Society
 from tests.support.pages.chair import look
 from tests.web.result import open_rulings
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 async def test_the_editor_takes_counting_options_and_subtracts_sitting_members(town, console):

@@ -14,7 +14,7 @@ from tests.support.pages.club import club as club
 from tests.web.polls import Polls, cast
 from tests.web.shots import flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 HALF = {"quorum": "1/2", "quorum_by": "weight"}
 QUESTIONS = [Question(text, "plurality", ["Ada", "Bo"], 1, HALF) for text in ("Delegate?", "Chair?")]

@@ -9,7 +9,7 @@ from tests.support.api.hands import MOTION, hold, meeting_of, roll_by_name, vote
 from tests.support.pages.club import club as club
 from tests.support.pages.record import folder_for, in_order, shot
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 RESOLUTION = MOTION | {"options": ["Yes", "No", "Abstain"]}
 ROOF = RESOLUTION | {

@@ -10,7 +10,7 @@ from tests.support.pages.codes import choose_way, make_file, send_list
 from tests.web.controls import go
 from tests.web.desk import move_on
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 LIST = "Number;Name;Street;City;Shares;Group\n" + "".join(
     f"{70 + at};Zofia Quist{at};Quay {at};Oxbridge;1;{group}\n" for at, group in enumerate(("North", "South", "East"))

@@ -8,7 +8,7 @@ from tests.support.directions import contests, direct, marking
 from tests.support.holders import Assembly, Owner
 from tests.support.pages.holder import directed_board, look, phone_of, review
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 DEAF = """
 const decode = TextDecoder.prototype.decode;

@@ -174,7 +174,6 @@ async def her_open_remarks_lose_an_erased_name(town, page, url, vote):
     assert "Uta Lang" not in await remarks.input_value()
 
 
-@pytest.mark.extended
 async def test_the_alumni_erase_tidy_up_and_hand_over(server):  # noqa: F811
     url = server.cluster.nodes[0].url
     secretary, vote = await held_votes(server)

@@ -1,5 +1,7 @@
 """How a trustee's page reads the log, in Node.js."""
 
+import pytest
+
 from ballot.ledger.format.base64url import b64
 from ballot.voting import commands as c
 from ballot.voting.definitions.question import Question
@@ -8,6 +10,8 @@ from tests.support.exporting import as_bytes
 from tests.world.election import Voter
 from tests.world.log import Draft
 from tests.world.mixnet import VOTERS, MixVote, mix_vote
+
+pytestmark = pytest.mark.slow
 
 CHAIR = Question("Chair?", "plurality", ["Ada", "Bo"], 1, {"ties": "open"})
 SMALL = {"k": 1, "n": 1, "voters": VOTERS[:2], "questions": [CHAIR]}

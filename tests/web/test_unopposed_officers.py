@@ -16,7 +16,7 @@ from tests.web.console import signed_in
 from tests.web.controls import go
 from tests.web.desk import choose_item
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 ADA, BO, CY, _ = NAMES
 

@@ -20,7 +20,7 @@ from tests.support.waiting import PATIENCE_S, until
 from tests.web.polls import Polls, cast
 from tests.web.shots import flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town, pytest.mark.extended]
 
 OPENING = {"TrusteeKeyReleased", "TallySeeds", "CountAttested", "TallyPublished"}
 PATIENT = """

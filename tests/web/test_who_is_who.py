@@ -12,7 +12,7 @@ from tests.web.controls import choose_from_menu
 from tests.web.desk import choose_item
 from tests.web.result import result_action
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 @pytest.fixture(scope="module")

@@ -12,7 +12,7 @@ from ballot.voting.contests import ballot, names
 from ballot.voting.write_in import normal_form
 from tests.support.drafting import EMPLOYER, contest, during_upgrade, employee, refused, winners
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 LLOYDS = [employee("Ada", "Lloyd's"), employee("Bo", "Lloyd\u2019s")]
 BOARD = contest("Board", nominations={"details": [EMPLOYER]}, rules={"seats": 2})

@@ -6,7 +6,7 @@ from tests.support.drafting import contest, during_upgrade, question, refused, w
 from tests.support.drafts.offices import tied_board
 from tests.support.nominating import NAMES, Society
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 HALF = {"method": "motion", "max_choices": 1, "rules": {"conditions": [{"needs": "50%", "of": "roll"}]}}
 

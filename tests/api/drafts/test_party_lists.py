@@ -8,7 +8,7 @@ from ballot.ledger.cluster_version import ClusterVersion
 from tests.support.drafting import contest, refused, winners
 from tests.support.meetings import MOTION, count_hands, open_business
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 NAMES = {"a": "Ines", "b": "Jan", "c": "Kai"}
 VOTES = {"closed_list": 1, "open_list": 5, "cumulative": 5}

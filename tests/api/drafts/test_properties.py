@@ -9,7 +9,7 @@ from tests.support.drafts.chairing import Sitting
 from tests.support.drafts.detours import NAMES, PEOPLE, Course, random_plan, with_mistakes
 from tests.support.drafts.properties import BALLOT, part, seeded
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 @pytest.fixture(scope="module")

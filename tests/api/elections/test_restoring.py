@@ -125,6 +125,7 @@ async def test_a_restore_and_an_organiser_make_the_same_repeat(town, committee, 
     assert (await town.audit()).passed
 
 
+@pytest.mark.extended
 async def test_the_last_candidate_of_a_further_round_can_still_be_rejected(town, committee):
     contests = [contest("Chair", "Cy", "Di", method="approval")]
     votes = [
@@ -159,6 +160,7 @@ async def test_a_restart_repeats_the_committees_mail_until_the_repeat_is_open(to
     assert [sum(repeat.id in text for text in mails) for repeat in repeats] == [1, 2]
 
 
+@pytest.mark.extended
 async def test_a_runoff_that_a_withdrawal_has_settled_needs_no_repeat(town, committee):
     first = await committee.opened(contests=[contest("Chair", "Ada", "Bo", method="approval", rules={"ties": "open"})])
     await first.count({"Ada": 3, "Bo": 3})
@@ -242,6 +244,7 @@ async def test_dates_that_passed_while_the_server_was_lost_are_cleared(town, com
         assert (repeat["status"], repeat["opens_at"], repeat["closes_at"]) == ("draft", None, None)
 
 
+@pytest.mark.extended
 async def test_a_scheduled_vote_keeps_its_withdrawals_statements_and_moved_deadline(town, committee):
     dates = {"opens_at": in_days(1).isoformat(), "closes_at": REMINDER.isoformat()}
     votes = [await committee.opened(contests=[CHAIR], **dates) for _ in range(3)]
@@ -279,6 +282,7 @@ async def test_a_refused_repeat_is_reported_and_can_be_made_by_hand(town, commit
     assert "cancelled by a restore" in capsys.readouterr().out
 
 
+@pytest.mark.extended
 async def test_the_committee_is_told_about_dates_codes_and_trustees_and_0_7_0_passes_the_log(town, committee, tmp_path):
     scheduled = await committee.opened(title="Later", contests=[CHAIR], opens_at=in_days(1).isoformat())
     coded = await Coded.opened(town, opens_at=in_days(1).isoformat())

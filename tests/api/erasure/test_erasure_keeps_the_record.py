@@ -311,6 +311,7 @@ async def assert_nowhere(club, members, staying=()):
 
 
 @pytest.mark.parametrize("seed", SEEDS[::2])
+@pytest.mark.extended
 async def test_people_leave_a_generated_club_and_its_record_stays(server, seed):
     club = await club_of(server, seed)
     leaving = club.dice.sample(club.members[:4], 3)
@@ -338,6 +339,7 @@ async def test_people_leave_a_generated_club_and_its_record_stays(server, seed):
 
 
 @pytest.mark.parametrize("seed", SEEDS[1::2])
+@pytest.mark.extended
 async def test_all_voters_leave_a_generated_club_and_its_record_stays(server, monkeypatch, seed):
     monkeypatch.setattr(voters_erasure, "WAIT_DAYS", 0)
     club = await club_of(server, seed)

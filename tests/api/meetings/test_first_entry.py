@@ -9,7 +9,7 @@ import pytest
 from tests.api.meetings.chair import Chair
 from tests.support.meetings import open_business
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 MEETINGS = int(os.environ.get("GENERATED_MEETINGS", "7"))
 

@@ -18,7 +18,7 @@ from tests.support.shell import QuickShell, Shell
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 async def keys_due(trustee: Shell, meeting: str) -> dict[str, int]:

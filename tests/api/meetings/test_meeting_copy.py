@@ -14,7 +14,7 @@ from tests.support.coded import in_days
 from tests.support.drafting import Vote, contest, names_in, question, refused
 from tests.support.meetings import motion
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 KEY = codes.organiser_key(bytes(32)).public.hex()
 PDF = b"%PDF-1.4\n%%EOF\n"

@@ -12,7 +12,7 @@ from tests.support.drafting import Committee, contest, question, refused, winner
 from tests.support.drafts.offices import CHAIR, TREASURER, declined, held
 from tests.support.pages.chair import empty_town as empty_town
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 TIE = {"Ada": 3, "Bo": 3}
 

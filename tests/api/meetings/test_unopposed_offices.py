@@ -9,7 +9,7 @@ from ballot.http.actions import meetings
 from ballot.http.plumbing.problems import Refused
 from tests.support.drafting import EMPLOYER, STUDENT, contest, employee, question, refused, winners
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 CHAIR = contest("Chair", "Ada", "Bo")
 CLERK = contest("Clerk", "Ada", "Cy")

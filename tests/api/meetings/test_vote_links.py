@@ -11,7 +11,7 @@ from tests.support.meetings import motion, open_business
 from tests.support.minutes import minutes_text
 from tests.support.statements import checked
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town, pytest.mark.extended]
 
 THREE_ROUNDS = {"needs": ">=2/3", "further_rounds": [{"needs": ">=2/3"}, {"needs": ">1/2"}]}
 

@@ -19,7 +19,7 @@ from tests.support.drafting import refused
 from tests.support.holders import Assembly, Owner
 from tests.support.meetings import MOTION
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 MEETINGS = int(os.environ.get("GENERATED_MEETINGS", "6"))
 SCHEMES = ("open", "blind", "mixnet")

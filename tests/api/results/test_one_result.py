@@ -25,7 +25,7 @@ from tests.support.minutes import minutes_text
 from tests.support.statements import checked, ported
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town, pytest.mark.extended]
 
 OFFICE = {"method": "plurality", "options": ["Ada", "Bo", "Cy"], "max_choices": 1}
 QUESTIONS = [

@@ -24,7 +24,7 @@ from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.pages.record import vote as vote_on_all
 from tests.support.town import PATIENCE_S, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town, pytest.mark.extended]
 
 
 @pytest.fixture

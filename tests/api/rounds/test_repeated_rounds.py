@@ -7,7 +7,7 @@ import pytest
 from tests.support import node
 from tests.support.drafting import Committee, contest, names_in, question, refused, winners
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town, pytest.mark.extended]
 
 CHAIR = contest("Chair", "Ada", "Bo", "Cy", rules={"needs": ">1/2", "ties": "open"})
 REASON = "Guests voted."

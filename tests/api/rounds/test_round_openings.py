@@ -5,7 +5,7 @@ import pytest
 from tests.support.drafting import Committee, contest, question, refused, winners
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 OPEN_TIES = {"ties": "open"}
 TIE = {"Ada": 3, "Bo": 3}

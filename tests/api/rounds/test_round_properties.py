@@ -13,7 +13,7 @@ from tests.support.drafting import Committee
 from tests.support.drafts.properties import seeded
 from tests.support.drafts.round_courses import Course
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 @pytest.fixture(scope="module")

@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.drafting import EMPLOYER, Vote, contest, employee, question, refused, winners
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 OPEN_TIES = {"ties": "open"}
 TIE = {"Ada": 3, "Bo": 3}

@@ -16,7 +16,7 @@ from tests.support.mix_town import count_mixnet, invite_trustees, make_keys
 from tests.support.waiting import PATIENCE_S
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town, pytest.mark.extended]
 
 PEOPLE = [f"Person {number}" for number in range(190)]
 LISTS = [{"name": f"List {number}", "candidates": PEOPLE[19 * number : 19 * number + 19]} for number in range(10)]

@@ -23,7 +23,7 @@ from tests.support.shell import QuickShell
 from tests.support.town import refusal
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 async def test_a_voter_casts_by_command_and_finds_the_ballot_in_the_count(town, tmp_path):
