@@ -19,6 +19,7 @@ from ..ledger.format.members import NodeRecord
 from ..ledger.status import NodeStatus
 from ..node.operator import OperatorError, add_node, remove_node
 from .config import ClusterHost, HostConfig, HostError, HostFolder, replace_file
+from .health import ledger_status
 from .join_file import invitation_of, write_invitation
 from .peers import staying_nodes, with_hosts
 from .servers import node_settings
@@ -60,7 +61,7 @@ class Growth:
     def _settled_status(self) -> NodeStatus:
         polls = 0
         while True:
-            status = self._persist(self._status)
+            status = self._persist(partial(ledger_status, self._settings))
             if 2 * len(status.present.intersection(status.voters)) <= len(status.voters):
                 self._say_once(NO_MAJORITY)
                 polls = 0
@@ -129,13 +130,6 @@ class Growth:
 
     def _add(self, record: NodeRecord, address: str) -> None:
         asyncio.run(add_node(self._settings, record, address, CATCH_UP_S, self._say_once))
-
-    def _status(self) -> NodeStatus:
-        async def ask() -> NodeStatus:
-            with closing(LedgerClient(self._settings.socket)) as client:
-                return await client.status()
-
-        return asyncio.run(ask())
 
     def _ask(self, node: int, topic: str) -> Any:
         async def ask() -> Any:

@@ -30,17 +30,19 @@ NO_ANSWER = (OSError, psycopg.Error, RedisError, Unavailable, http.client.HTTPEx
 
 
 def ledger_status(settings: Settings) -> NodeStatus:
-    """Raises Unavailable, TimeoutError."""
+    """Asks this host's node for its status. Raises Unavailable."""
 
-    async def ask() -> NodeStatus:
+    async def ask() -> NodeStatus | None:
         with closing(LedgerClient(settings.socket)) as client:
-            return await asyncio.wait_for(client.status(), TIMEOUT_S)
+            return await client.status_within(TIMEOUT_S)
 
-    return asyncio.run(ask())
+    if status := asyncio.run(ask()):
+        return status
+    raise Unavailable("this node's ledger process does not answer")
 
 
 def cluster_status(settings: Settings) -> tuple[NodeStatus, list[MemberSummary]]:
-    """Returns whom this node knows, and how each of them is. Raises Unavailable, TimeoutError."""
+    """Returns whom this node knows, and how each of them is. Raises Unavailable."""
     status = ledger_status(settings)
 
     async def ask() -> list[MemberSummary]:
