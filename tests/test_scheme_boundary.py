@@ -75,6 +75,7 @@ def trespassers():
     return found
 
 
+@pytest.mark.slow
 def test_only_the_listed_files_know_a_scheme_from_outside_its_folder():
     assert sorted(trespassers() - MAY_KNOW_A_SCHEME) == []
 

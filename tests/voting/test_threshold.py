@@ -158,6 +158,7 @@ def test_a_good_ballot_opens_to_the_same_vote_for_every_k_trustees(k: int, n: in
     assert made.outcomes(made.body(made.envelope)) == [OpenedBallot(SEED, ANSWERS, 1)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("k", "n"), SCHEMES)
 @settings(max_examples=60, deadline=None)
 @given(st.lists(corruptions, min_size=1, max_size=3))
