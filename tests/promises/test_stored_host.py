@@ -12,7 +12,7 @@ from ballot.host import changeover
 from ballot.host.backup import open_backup
 from ballot.host.retention import records_in
 from ballot.ledger.format.base64url import unb64
-from tests.promises.archives import HOSTS, archive_name, extract_host, mark_older, restored_host, unpack_host
+from tests.promises.archives import DATA, HOSTS, archive_name, extract_host, mark_older, restored_host, unpack_host
 from tests.promises.stored_schemes import elections_in
 from tests.promises.upgraded_contests import CORRECTED, end_contests
 from tests.promises.upgraded_corrections import end_corrections
@@ -25,6 +25,8 @@ from tests.support.town import refusal
 ADA, BOB, _ = VOTERS
 
 pytestmark = [pytest.mark.cluster, needs_partners]
+
+HOSTS_WITH_EACH_SCHEME = HOSTS[HOSTS.index(DATA / "hosts" / "0.8.0.tar.xz") :]
 
 
 @pytest.mark.parametrize("file", mark_older(HOSTS, pytest.mark.extended), ids=archive_name)
@@ -68,7 +70,7 @@ async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize("file", HOSTS[6:], ids=archive_name)
+@pytest.mark.parametrize("file", HOSTS_WITH_EACH_SCHEME, ids=archive_name)
 async def test_a_restore_cancels_the_open_election_of_each_scheme_and_drafts_its_repeat(file, outside, tmp_path):
     extract_host(file, tmp_path)
     [backup] = (tmp_path / "host" / "backups").glob("*.age")

@@ -48,8 +48,8 @@ def codes(store):
 
 
 async def test_a_challenge_has_sixteen_bytes(codes):
-    issued = [await codes.open("login", PENDING), await codes.open_link(PENDING, 600)]
-    assert [(len(one.challenge), one.mail) for one in issued] == [(16, True)] * 2
+    openings = [await codes.open("login", PENDING), await codes.open_link(PENDING, 600)]
+    assert [(len(opening.challenge), opening.mail) for opening in openings] == [(16, True)] * 2
 
 
 def test_what_a_code_confirms_is_stored_as_nodes_of_the_last_release_read_it():

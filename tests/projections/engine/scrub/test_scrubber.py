@@ -1,11 +1,11 @@
 """What makes the scrub run, and what it does after a pass. The node, the clock and the passes are stand-ins."""
 
 import asyncio
-from types import SimpleNamespace
 from unittest.mock import AsyncMock, Mock
 
 import pytest
 
+from ballot.ledger.status import ScrubStatus
 from ballot.projections.engine.scrub import scrubber
 from ballot.projections.engine.scrub.outcome import ScrubOutcome
 from tests.support.waiting import beside
@@ -28,7 +28,7 @@ def node(monkeypatch):
 
 
 def scrubber_of(node):
-    return scrubber.Scrubber(node, Mock(), SimpleNamespace(findings=[]))
+    return scrubber.Scrubber(node, Mock(), ScrubStatus())
 
 
 def test_a_long_pass_earns_a_long_rest():

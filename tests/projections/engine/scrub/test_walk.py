@@ -16,7 +16,9 @@ class LogTables:
     """Stands for the connection to a database with these entries."""
 
     def __init__(self, entries=ENTRIES):
-        self.rows = {one.index: [one.index, one.term, one.kind, one.header, one.public, None] for one in entries}
+        self.rows = {
+            entry.index: [entry.index, entry.term, entry.kind, entry.header, entry.public, None] for entry in entries
+        }
         self.checkpoints = {}
 
     async def select(self, query, values):
