@@ -7,8 +7,8 @@ from psycopg import AsyncConnection, errors
 
 from ..format.entry import EntryError
 
-CORRUPTION = (errors.DataCorrupted, errors.IndexCorrupted)
-"""How PostgreSQL reports a damaged page."""
+CORRUPTION = (errors.DataCorrupted, errors.IndexCorrupted, errors.UndefinedFile, errors.IoError)
+"""How PostgreSQL reports a damaged page, a missing file and an unreadable sector. `diagnosis.py` finds what is hit."""
 
 REBUILD = "run `ballot node rebuild`, or on a host `ballot host rebuild`"
 RESYNC = "run `ballot node resync`, or on a host `ballot host resync`. A single server must restore a backup instead"
@@ -35,6 +35,17 @@ class LogDamaged(StorageDamaged, EntryError):
 
     def __str__(self) -> str:
         return f"{self.finding}. To repair that, {RESYNC}"
+
+
+class IndexDamaged(StorageDamaged):
+    """An index cannot be trusted. `indexes.py` recreates it from its table, without the operator."""
+
+    def __init__(self, index: str, reason: str) -> None:
+        super().__init__(f"the index {index} is damaged ({reason})")
+        self.index = index
+
+    def __str__(self) -> str:
+        return f"{self.finding}. The node recreates it, and nothing is lost. Check the disk"
 
 
 class PartLost(Exception):
