@@ -207,6 +207,7 @@ class Node:
         self.damage = forks.alert or self.damage
         self.answers[SIGNED_ENTRY] = forks.answer
         self.alerts["stranded"] = lambda: forks.alert
+        self.alerts["rollback"] = forks.rollback_alert
 
     async def stop(self) -> None:
         for task in list(self._tasks):

@@ -164,7 +164,7 @@ groups:
           summary: "{{ $labels.instance }} has stopped catching up, so its answers are outdated"
           runbook: docs/run/alerts.md#ballotnodestalled
       - alert: BallotDataDamaged
-        expr: 'ballot_ledger_alert{of=~"log|private|scrub"} == 1'
+        expr: 'ballot_ledger_alert{of=~"log|private|scrub|rollback"} == 1'
         for: 0m
         labels: {severity: critical}
         annotations:

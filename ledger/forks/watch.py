@@ -67,6 +67,16 @@ class ForkWatch:
         """Whether this node has the branch that the cluster has left."""
         return bool(self.alert)
 
+    def rollback_alert(self) -> str:
+        """Returns the alarm of a node that has led without signed entries, until it has them or a fork is proven."""
+        if not self._core.branches.has_led_short:
+            return ""
+        return (
+            f"node {self._core.node} has led without entries that a majority had signed, and has stepped down. "
+            "Start any stopped node, and restart no other until this one has caught up. "
+            "The usual cause is a node that was started from a snapshot"
+        )
+
     async def open(self) -> None:
         self.evidence = await self._store.evidence()
         self.alert = await self._store.stranded_alert(self._core.log.conf.voters)
@@ -132,7 +142,7 @@ class ForkWatch:
         branches = self._core.branches
         # One founder's signature must not bind the nodes that are copying the log of its time alone.
         checkpoint = self._verified(note) if len(self._node.membership.conf.voters) > 1 else None
-        branches.hear(peer, checkpoint.size if checkpoint else 0, term)
+        self._tell_core(peer, checkpoint.size if checkpoint else 0, term)
         if not note or (checkpoint and self._is_in_tree(checkpoint)):
             branches.diverged.discard(peer)
         elif checkpoint and peer not in branches.diverged | self._comparing:
@@ -145,6 +155,12 @@ class ForkWatch:
                 log.warning("a peer's checkpoint could not be compared", extra={"peer": peer, "error": str(error)})
             finally:
                 self._comparing.discard(peer)
+
+    def _tell_core(self, peer: int, size: int, term: int) -> None:
+        was_short = self._core.branches.has_led_short
+        self._core.hear_checkpoint(peer, size, term)
+        if self._core.branches.has_led_short and not was_short:
+            log.critical(self.rollback_alert(), extra={"peer": peer, "size": size})
 
     def _verified(self, note: bytes) -> Checkpoint | None:
         membership = self._node.membership

@@ -23,6 +23,7 @@ _FAULT_OF_ALERT: Mapping[str, Fault] = {
     "log": "damaged",
     "private": "damaged",
     "scrub": "damaged",
+    "rollback": "damaged",
     "rejoining": "rejoining",
     "stalled": "stalled",
     "fork": "forked",

@@ -1,8 +1,9 @@
 """Applies signed checkpoints to elections, and keeps the branches of a fork apart (rule R11).
 
 Raft assumes that no disk goes back in time. If one does, a majority may lack committed entries. A checkpoint shows
-that they exist, so no node that knows of it elects a leader without them. If such a leader was elected already, the log
-has forked. Nodes then ignore the peers on the other branch, and only the branch with a majority goes on.
+that they exist, so no node that knows of it elects a leader without them, and such a leader steps down. If it has
+appended other entries already, the log has forked. Nodes then ignore the peers on the other branch, and only the branch
+with a majority goes on.
 
 >>> branches = Branches()
 >>> branches.hear(2, size=30, term=4)
@@ -30,6 +31,7 @@ class Branches:
     def __init__(self) -> None:
         self.checkpoint_size = 0  # The newest checkpoint of this node's branch. It may be ahead of the log.
         self.diverged: set[int] = set()  # The peers whose checkpoint contradicts an entry that is committed here.
+        self.has_led_short = False  # This node has led without signed entries of its own term, and still lacks them.
         self._announced: dict[int, _SignedPlace] = {}
 
     def hear(self, peer: int, size: int, term: int) -> None:

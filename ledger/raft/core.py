@@ -169,6 +169,19 @@ class RaftCore:
     def _admits(self, message: Message) -> bool:
         return message.sender not in self.branches.diverged and self.belief.admits(message, self.term, self.leader)
 
+    def hear_checkpoint(self, peer: int, size: int, term: int) -> None:
+        """Takes a peer's newest checkpoint. If this log lacks entries of it, the node stops leading or campaigning.
+
+        A log that is still a prefix of the peer's then loses nothing, because only the longer one can be elected.
+        """
+        self.branches.hear(peer, size, term)
+        if not self.branches.is_too_short(self.log.last_index, self.log.last_term):
+            self.branches.has_led_short = False
+        elif self.role != FOLLOWER:
+            # A checkpoint of a later term only shows that this leader has a successor.
+            self.branches.has_led_short |= self.role == LEADER and size > self.log.last_index and term == self.term
+            self.step_down()
+
     def propose(self, payloads: Sequence[object]) -> list[Ticket]:
         """Appends one entry for each payload. Raises NotLeader, Overloaded, ConfRefused."""
         if self.leadership is None:
@@ -320,7 +333,7 @@ class RaftCore:
         self._reset_timer()
 
     def step_down(self) -> None:
-        """Stops leading in the same term, because no majority has answered for a while (CheckQuorum)."""
+        """Stops leading in the same term, for example because no majority has answered for a while (CheckQuorum)."""
         self._become_follower(self.term, 0)
 
     # -- elections

@@ -12,7 +12,7 @@ from ballot.ledger.forks import watch
 from ballot.ledger.format.checkpoint import read_note
 from ballot.ledger.format.fork import ForkError, verify_fork
 from ballot.ledger.raft.config import Config
-from ballot.ledger.raft.core import RaftCore
+from ballot.ledger.raft.core import FOLLOWER, LEADER, RaftCore
 from ballot.ledger.store.applier import Applier
 from ballot.ledger.store.damage import StorageDamaged
 from ballot.projections.jobs.fork_reporting import ForkReporting
@@ -74,6 +74,22 @@ async def test_a_peer_that_is_behind_or_ahead_is_no_fork(size):
     await node.hear(3, Replica(size))
     assert node.forks.evidence == []
     assert node.core.branches.is_too_short(20, 1) == (size > 20)
+
+
+@pytest.mark.parametrize(("term", "is_alarming"), [(1, True), (2, False)], ids=["of its own term", "of a successor"])
+async def test_a_leader_steps_down_for_a_checkpoint_beyond_its_log(term, is_alarming, caplog):
+    node = Replica(20)
+    node.core.term = 1
+    node.core.role = LEADER
+    node.transport.ask = lambda _peer, _topic, index, _timeout_s: Replica(30).forks.answer(index)
+    await node.forks.hear(3, Replica(20).log.note(), 1)
+    await node.forks.hear(3, Replica(30).log.note(signers=(1,)), 1)
+    assert node.core.role == LEADER, "only a majority's signatures count"
+    for _ in range(2):
+        await node.forks.hear(3, Replica(30).log.note(), term)
+    assert node.core.role == FOLLOWER
+    assert ("has stepped down" in node.forks.rollback_alert()) == is_alarming
+    assert caplog.text.count("has stepped down") == is_alarming
 
 
 async def test_a_node_is_stranded_once_a_majority_is_on_another_branch():

@@ -47,6 +47,7 @@ DISK_BUGS = {
 ROLLBACK_BUGS = {
     "short-log-gets-votes": Guard(RaftCore._is_up_to_date, (always("is_too_short"),)),
     "short-log-campaigns": Guard(RaftCore._may_campaign, (never("is_too_short"),)),
+    "short-log-goes-on-leading": Guard(RaftCore.hear_checkpoint, (without("step_down"),)),
     "own-checkpoint-is-ignored": Guard(Branches.is_too_short, (never("checkpoint_size"),)),
     "announced-checkpoint-is-ignored": Guard(Branches.is_too_short, (never("size"),)),
     "checkpoint-blocks-later-terms": Guard(Branches.is_too_short, (always("last_term"),)),

@@ -53,6 +53,7 @@ class RollbackWorld(World):
         self.checkpoints = {node: [[]] for node in range(1, profile.nodes + 1)}  # As each node has stored them.
         self.announced = {}  # What each process has heard from each peer.
         self.has_halted = False
+        self.is_quiet = False  # Whether nothing is proposed.
         super().__init__(rng, profile, tell)
         self.at(0.0, self._propose)
         self.at(0.0, self._sign)
@@ -70,10 +71,23 @@ class RollbackWorld(World):
     def _reachable(self, node):
         return [peer for peer in self.nodes.values() if peer.up and (node.id, peer.id) not in self.cut]
 
+    def snapshot(self, node):
+        disk = copy(node.disk)
+        disk.entries = list(disk.entries)
+        return disk, node.tables.applied, list(self.checkpoints[node.id])
+
+    def restore(self, node, snapshot):
+        self.crash(node)
+        self.disconnect(node)
+        node.disk, node.tables.applied, self.checkpoints[node.id] = snapshot
+        self.tell(f"{node.id} is rolled back to entry {node.disk.last_index} and term {node.disk.hard.term}")
+        self.count["snapshots restored"] += 1
+
     # -- the log
 
     def _propose(self, _a, _b):
-        for leader in self.leaders():
+        for leader in () if self.is_quiet else self.leaders():
+            self._check_candidate(leader, leader.core.log.last_index, leader.core.log.last_term)
             with suppress(NotLeader, Overloaded):
                 leader.core.propose([NewEvent("Note", encode_map({"step": self.steps}))])
             self.turn(leader)
@@ -155,15 +169,21 @@ class RollbackWorld(World):
     def _gossip(self, node, epoch):
         if not node.up or node.epoch != epoch:
             return
+        self.announce(node)
+        self.at(ANNOUNCE_EVERY, self._gossip, node, epoch)
+
+    def announce(self, node):
         checkpoint = self.provable(node)
         for peer in self._reachable(node):
             if peer is node or not checkpoint:
                 continue
-            peer.core.branches.hear(node.id, len(checkpoint), checkpoint[-1].term)
+            peer.core.hear_checkpoint(node.id, len(checkpoint), checkpoint[-1].term)
+            is_blamed = peer.core.branches.has_led_short
+            require(not is_blamed or self.count["snapshots restored"], f"node {peer.id} raises a false alarm")
             if node.id not in peer.core.branches.diverged:
                 self.announced[peer.id][node.id] = checkpoint
+            self.turn(peer)
             self.at(self.around(ANNOUNCE_EVERY), self._compare, peer, node)
-        self.at(ANNOUNCE_EVERY, self._gossip, node, epoch)
 
     def _compare(self, node, peer):
         if node.up and peer in self._reachable(node) and contradict(applied(node), self.provable(peer)):
@@ -199,9 +219,7 @@ class RollbackFaults(Faults):
         """Copies one node's disk. Mostly, a minority then lags, so that this node is needed for every commit."""
         world = self.world
         node, *peers = world.rng.sample(list(world.nodes.values()), len(world.nodes))
-        disk = copy(node.disk)
-        disk.entries = list(disk.entries)
-        snapshot = disk, node.tables.applied, list(world.checkpoints[node.id])
+        snapshot = world.snapshot(node)
         lagging = peers[: len(peers) // 2]
         if world.random() < 0.8:
             self._isolate(lagging, 200.0)
@@ -214,11 +232,7 @@ class RollbackFaults(Faults):
         node, witnesses = nodes
         if not world.profile.fault_every:
             return
-        world.crash(node)
-        world.disconnect(node)
-        node.disk, node.tables.applied, world.checkpoints[node.id] = snapshot
-        world.tell(f"{node.id} is rolled back to entry {node.disk.last_index} and term {node.disk.hard.term}")
-        world.count["snapshots restored"] += 1
+        world.restore(node, snapshot)
         world.cut.clear()
         world.at(world.rng.choice((0.0, 0.0, 3.0)), self._isolate, witnesses, 80.0)
         if world.random() < 0.5:
