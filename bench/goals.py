@@ -39,6 +39,7 @@ GOALS = {
     "rebuild, time an entry, longest log by shortest": Goal(1.3, more_is_better=False, is_guard=True),
     "rebuild, memory, longest log by shortest": Goal(1.3, more_is_better=False, is_guard=True),
     "scrub, processor seconds for 100,000 entries": Goal(20, more_is_better=False),
+    "scrub, processor time with by without its relations": Goal(1.3, more_is_better=False),
     "scrub, memory, longest log by shortest": Goal(1.3, more_is_better=False, is_guard=True),
     "scrub, the wait that it adds to a ballot, s": Goal(0.2, more_is_better=False),
     "a list reaches the roll, s, lines: 100000": Goal(60, more_is_better=False),

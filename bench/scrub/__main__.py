@@ -9,11 +9,15 @@ from functools import partial
 from multiprocessing import get_context
 from pathlib import Path
 from tempfile import gettempdir
+from unittest.mock import patch
 
 import click
+import psycopg
 from psycopg import AsyncConnection
 
 from ballot.ledger.store.vault import KEY_BYTES, Vault
+from ballot.local.embedded import EmbeddedPostgres
+from ballot.projections.engine.scrub.relations import RelationCheck
 from ballot.projections.engine.scrub.scan import scan
 from bench import goals
 from bench.api.ours import Nodes
@@ -51,6 +55,7 @@ def main(lengths: list[int], live: int, folder: Path | None, as_json: bool, chec
         goals.compare(
             {
                 "scrub, processor seconds for 100,000 entries": rows[-1]["cpu_s"] / rows[-1]["entries"] * 100_000,
+                "scrub, processor time with by without its relations": max(row["ratio"] for row in rows + accounts),
                 "scrub, memory, longest log by shortest": rows[-1]["peak_mib"] / rows[0]["peak_mib"],
                 "scrub, the wait that it adds to a ballot, s": waits["added_wait_s"],
             }
@@ -58,14 +63,29 @@ def main(lengths: list[int], live: int, folder: Path | None, as_json: bool, chec
 
 
 def measure_pass(store: Callable[[str], None]) -> Row:
-    """Measures a pass over the log that `store(dsn)` writes. `cpu_s` includes a process's start, and PostgreSQL."""
-    with running_postgres() as postgres, ProcessPoolExecutor(1, mp_context=get_context("spawn")) as pool:
+    """Measures a pass over the log that `store(dsn)` writes, and compares it with one that checks no relations."""
+    with running_postgres() as postgres:
         store(postgres.dsn)
         run_rebuild(postgres.dsn)
-        before = cpu_with_ended_children_s(postgres.pid)
-        row = pool.submit(_scan, postgres.dsn, Path(gettempdir())).result()
-        postgres_s = cpu_with_ended_children_s(postgres.pid) - before
+        with psycopg.connect(postgres.dsn, autocommit=True) as connection:
+            connection.execute("vacuum analyze")  # Or autovacuum would count towards one of the passes.
+        replay_s = _measure_scan(postgres, _scan_without_relations)["cpu_s"]
+        row = _measure_scan(postgres, _scan)
+    return row | {"without_relations_s": replay_s, "ratio": row["cpu_s"] / replay_s}
+
+
+def _measure_scan(postgres: EmbeddedPostgres, run: Callable[[str, Path], Row]) -> Row:
+    """Runs a scan in a new process. `cpu_s` includes that process's start, and PostgreSQL."""
+    before = cpu_with_ended_children_s(postgres.pid)
+    with ProcessPoolExecutor(1, mp_context=get_context("spawn")) as pool:
+        row = pool.submit(run, postgres.dsn, Path(gettempdir())).result()
+    postgres_s = cpu_with_ended_children_s(postgres.pid) - before
     return row | {"cpu_s": row["cpu_s"] + postgres_s, "of_which_postgres_s": postgres_s}
+
+
+def _scan_without_relations(dsn: str, disk: Path) -> Row:
+    with patch.object(RelationCheck, "damages", return_value=[]):
+        return _scan(dsn, disk)
 
 
 def _scan(dsn: str, disk: Path) -> Row:

@@ -43,6 +43,7 @@ class IndexDamaged(StorageDamaged):
     def __init__(self, index: str, reason: str) -> None:
         super().__init__(f"the index {index} is damaged ({reason})")
         self.index = index
+        self.reason = reason
 
     def __str__(self) -> str:
         return f"{self.finding}. The node recreates it, and nothing is lost. Check the disk"

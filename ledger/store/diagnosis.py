@@ -56,7 +56,7 @@ async def damage_in(connection: AsyncConnection[Any], relation: str, reason: str
 
 async def diagnose(connection: AsyncConnection[Any], error: psycopg.Error) -> StorageDamaged:
     """Returns the kind of damage behind an error of `CORRUPTION`. No transaction may be in a failed state."""
-    if relation := await _relation_named(connection, reason_of(error)):
+    if relation := await relation_named(connection, reason_of(error)):
         return await damage_in(connection, relation, reason_of(error))
     return damaged_database(error)
 
@@ -66,7 +66,8 @@ def reason_of(error: BaseException) -> str:
     return str(error).partition("\n")[0]
 
 
-async def _relation_named(connection: AsyncConnection[Any], message: str) -> str | None:
+async def relation_named(connection: AsyncConnection[Any], message: str) -> str | None:
+    """Returns the table or index that an error's message names, if any."""
     searches = [(_BY_FILE, number) for number in _FILE.findall(message)]
     searches += [(_BY_NAME, quoted or toast) for quoted, toast in _NAME.findall(message)]
     for query, value in searches:

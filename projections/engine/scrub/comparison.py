@@ -5,7 +5,6 @@ It compares sums of the rows' hashes. Unlike `except`, that takes no memory and 
 
 from collections.abc import Collection
 
-from ....ledger.store.damage import CORRUPTION
 from ....voting.state import Scope
 from ....voting.tables import TABLES
 from ...db.rows import Connection, column, quoted, select
@@ -60,11 +59,7 @@ class TableComparison:
         if name in SUM_QUERIES:
             expected = SUM_QUERIES[name].format(schema=self._schema)
         query = f"{_CHECKSUM.format(actual)} except {_CHECKSUM.format(expected)}"
-        try:
-            async with self._connection.transaction():
-                return bool(await select(self._connection, query))
-        except CORRUPTION:
-            return True
+        return bool(await select(self._connection, query))
 
     def _filter(self, name: str) -> str:
         """Returns the clause that leaves out the rows that only an erased private part could explain."""

@@ -9,9 +9,10 @@ from ....ledger.store.vault import Vault
 from ...db.rows import column
 from ..rebuild import RebuildError, require_room
 from ..upkeep import rebuild_at_start
-from .process import ScrubTarget, scan_in_child
+from .postponing import ScrubPostponed
+from .process import ScrubTarget
 from .record import store_outcome
-from .scan import ScrubPostponed
+from .reindexing import scan_and_reindex
 
 log = logging.getLogger("ballot.scrub")
 
@@ -28,7 +29,7 @@ async def adopt_inherited_tables(target: ScrubTarget) -> None:
         if not any(await column(connection, _IS_DUE, (MAX_ENTRIES,))):
             return
     try:
-        outcome = await scan_in_child(target)
+        outcome = await scan_and_reindex(target)
         if not outcome.findings:
             await store_outcome(target.dsn, outcome)
         elif outcome.suspect_tables and not outcome.lost_parts:

@@ -10,19 +10,20 @@ from pathlib import Path
 from threading import Thread
 
 import msgspec
-import psycopg
 
 from ....ledger.store.vault import Vault
 from .outcome import ScrubOutcome
-from .scan import ScrubPostponed, scan
+from .postponing import ScrubPostponed
+from .scan import scan
 
 
 class ScrubTarget(msgspec.Struct, frozen=True):
-    """A node's database, its data key, and a folder on the database's disk."""
+    """A node's database, its data key, a folder on the database's disk, and the indexes that were just recreated."""
 
     dsn: str
     data_key: bytes
     disk: str
+    recreated: list[str] = []
 
 
 async def scan_in_child(target: ScrubTarget) -> ScrubOutcome:
@@ -56,9 +57,13 @@ def _end_with_input() -> None:
 
 def _answer(target: ScrubTarget) -> ScrubOutcome | str:
     try:
-        return asyncio.run(scan(target.dsn, Vault(target.data_key), Path(target.disk)))
-    except (ScrubPostponed, psycopg.Error) as error:
-        return str(error).partition("\n")[0]  # Further lines may quote a row.
+        return asyncio.run(scan(target.dsn, Vault(target.data_key), Path(target.disk), target.recreated))
+    except ScrubPostponed as error:
+        return str(error)
+    except MemoryError:
+        return "its process ran out of memory"
+    except Exception as error:
+        return ScrubOutcome(failure=type(error).__name__)  # The message may quote a row.
 
 
 def _main() -> None:

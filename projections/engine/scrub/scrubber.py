@@ -16,11 +16,13 @@ from ....ledger.format.entry import Entry
 from ....ledger.node import Node
 from ....ledger.peers.transport import PeerLost
 from ....ledger.status import ScrubStatus
-from ....ledger.store.damage import LogDamaged
-from .outcome import ScrubOutcome
-from .process import ScrubTarget, scan_in_child
+from ....ledger.store.damage import CORRUPTION, StorageDamaged
+from ....ledger.store.diagnosis import reason_of
+from .outcome import ScrubOutcome, outcome_of
+from .postponing import ScrubPostponed, postpones
+from .process import ScrubTarget
 from .record import load_record, store_outcome
-from .scan import ScrubPostponed
+from .reindexing import scan_and_reindex
 
 log = logging.getLogger("ballot.scrub")
 
@@ -131,13 +133,26 @@ class Scrubber:
     async def _attempt(self) -> str:
         """Runs a pass and acts on it. Returns the reason if it had no result."""
         try:
-            withheld = await self._node.parts.find_withheld()
-            await self._record_pass(replace(await self._scan_and_repair(), withheld=withheld))
-        except (ScrubPostponed, LogDamaged, psycopg.Error) as error:
+            await self._record_pass(await self._outcome())
+        except (ScrubPostponed, psycopg.Error) as error:
             log.warning("the scrub could not finish", extra={"reason": str(error)})
             return str(error)
         self._result_at = monotonic()
         return ""
+
+    async def _outcome(self) -> ScrubOutcome:
+        """Runs a pass. Raises ScrubPostponed, and psycopg.Error for contention or lack of room."""
+        try:
+            withheld = 0
+            with suppress(StorageDamaged, *CORRUPTION):  # The scan finds out what is damaged.
+                withheld = await self._node.parts.find_withheld()
+            return replace(await self._scan_and_repair(), withheld=withheld)
+        except StorageDamaged as damage:
+            return outcome_of([damage])
+        except psycopg.Error as error:
+            if postpones(error):
+                raise
+            return ScrubOutcome(failure=reason_of(error))
 
     async def _scan(self) -> ScrubOutcome:
         for pause_s in RETRIES_S:
@@ -147,7 +162,7 @@ class Scrubber:
         return await self._scan_once()
 
     async def _scan_once(self) -> ScrubOutcome:
-        outcome = await scan_in_child(self._target)
+        outcome = await scan_and_reindex(self._target)
         if outcome.damage:
             self._node.report_damage(outcome.damage)
         return outcome
@@ -162,10 +177,12 @@ class Scrubber:
         return outcome
 
     async def _record_pass(self, outcome: ScrubOutcome) -> None:
-        if not outcome.log_damage:
+        if outcome.index:  # The whole log was read.
             self._node.alerts.pop("log", None)
         for finding in outcome.findings:
             log.error("the scrub found damage", extra={"reason": finding})
+        if outcome.findings:  # The alarm must not depend on a write to the damaged database.
+            self._record = replace(self._record, findings=outcome.findings)
         await store_outcome(self._target.dsn, outcome)
         self._record = await load_record(self._target.dsn)
         self._canary = outcome.canary

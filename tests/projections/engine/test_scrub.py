@@ -14,7 +14,8 @@ from ballot.projections.db.rows import column
 from ballot.projections.engine.rebuild import FOLDED, SUMS, Rebuild, rebuild
 from ballot.projections.engine.scrub.comparison import SUM_QUERIES, TableComparison
 from ballot.projections.engine.scrub.outcome import ScrubOutcome
-from ballot.projections.engine.scrub.scan import ScrubPostponed, scan
+from ballot.projections.engine.scrub.postponing import ScrubPostponed
+from ballot.projections.engine.scrub.scan import scan
 from ballot.projections.engine.scrub.scratch import REPLAYED, ScratchTables
 from ballot.voting.tables import TABLES
 from tests.support.applying import every_kind, execute, one_election, quietly, run_node, tables

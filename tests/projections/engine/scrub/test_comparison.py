@@ -3,7 +3,6 @@
 from unittest.mock import AsyncMock, MagicMock
 
 import pytest
-from psycopg import errors
 
 from ballot.projections.engine.scrub import comparison
 from ballot.projections.engine.scrub.comparison import PERSONAL_TABLES, SUM_QUERIES, TableComparison
@@ -17,9 +16,8 @@ def tables():
     return TableComparison(MagicMock(execute=AsyncMock()), "real")
 
 
-@pytest.mark.parametrize("answer", [[(1, 2)], errors.DataCorrupted()], ids=["other sums", "a damaged page"])
-async def test_tables_of_private_parts_are_compared_only_if_no_part_is_lost(tables, monkeypatch, answer):
-    monkeypatch.setattr(comparison, "select", AsyncMock(side_effect=[answer] * 2 * len(EVERY_TABLE)))
+async def test_tables_of_private_parts_are_compared_only_if_no_part_is_lost(tables, monkeypatch):
+    monkeypatch.setattr(comparison, "select", AsyncMock(return_value=[(1, 2)]))
     assert await tables.differing_tables(with_private=True) == EVERY_TABLE
     public = await tables.differing_tables(with_private=False)
     assert "elections" in public

@@ -9,7 +9,7 @@ import pytest
 
 from ballot.projections.engine.scrub import process
 from ballot.projections.engine.scrub.outcome import ScrubOutcome
-from ballot.projections.engine.scrub.scan import ScrubPostponed
+from ballot.projections.engine.scrub.postponing import ScrubPostponed
 
 TARGET = process.ScrubTarget("dsn", b"key", "disk")
 

@@ -34,6 +34,7 @@ def world(monkeypatch):
     monkeypatch.setattr(scan, "column", column)
     monkeypatch.setattr(scan, "migrations", lambda: ["first", "second"])
     monkeypatch.setattr(scan, "shutil", Mock(disk_usage=lambda path: disk))
+    monkeypatch.setattr(scan.RelationCheck, "damages", AsyncMock(return_value=[]))
     for name, part in {"LogWalk": walk, "ScratchTables": scratch, "TableComparison": comparison}.items():
         monkeypatch.setattr(scan, name, Mock(return_value=part))
     return SimpleNamespace(answers=answers, walk=walk, scratch=scratch, comparison=comparison, disk=disk)
@@ -70,7 +71,23 @@ async def test_a_pass_whose_session_is_ended_has_given_way(world):
         await one_pass()
 
 
-@pytest.mark.parametrize("error", [LogDamaged, errors.DataCorrupted, errors.UndefinedTable])
+@pytest.mark.parametrize(
+    "error",
+    [errors.DiskFull, errors.OutOfMemory, errors.DeadlockDetected, errors.LockNotAvailable, errors.QueryCanceled],
+)
+async def test_contention_and_lack_of_room_postpone_a_pass(world, error):
+    world.walk.batches.side_effect = error("not now")
+    with pytest.raises(scan.ScrubPostponed, match="not now"):
+        await one_pass()
+
+
+@pytest.mark.parametrize("error", [errors.IoError, errors.InternalError_, errors.UniqueViolation])
+async def test_any_other_error_is_a_finding_that_blames_no_log_and_quotes_no_row(world, error):
+    world.walk.batches.side_effect = error("odd\nKey (address)=(ada@example.org)")
+    assert await one_pass() == ScrubOutcome(failure="odd")
+
+
+@pytest.mark.parametrize("error", [LogDamaged, errors.UndefinedTable])
 async def test_a_damaged_log_is_the_outcome_of_the_pass(world, error):
     world.walk.batches.side_effect = error("torn")
     outcome = await one_pass()

@@ -67,7 +67,7 @@ async def stored_after(node, monkeypatch, *scans):
     """Runs a pass whose scans have these outcomes, and returns the outcome that is stored."""
     stored = asyncio.Queue()
     monkeypatch.setattr(scrubber, "FIRST_REST_S", 0)
-    monkeypatch.setattr(scrubber, "scan_in_child", AsyncMock(side_effect=scans))
+    monkeypatch.setattr(scrubber, "scan_and_reindex", AsyncMock(side_effect=scans))
     monkeypatch.setattr(scrubber, "load_record", AsyncMock(side_effect=asyncio.CancelledError))  # Ends the loop.
     monkeypatch.setattr(scrubber, "store_outcome", lambda dsn, outcome: stored.put(outcome))
     scrubber_of(node).start()
@@ -99,7 +99,7 @@ async def test_lost_parts_are_fetched_fifty_at_a_time(node, monkeypatch):
 
 async def test_whoever_wants_a_pass_now_waits_for_its_end(node, monkeypatch):
     scan = AsyncMock(return_value=CLEAN)
-    monkeypatch.setattr(scrubber, "scan_in_child", scan)
+    monkeypatch.setattr(scrubber, "scan_and_reindex", scan)
     monkeypatch.setattr(scrubber, "POLL_S", 0)
     monkeypatch.setattr(scrubber, "store_outcome", AsyncMock())
     monkeypatch.setattr(scrubber, "load_record", AsyncMock())

@@ -1,0 +1,29 @@
+"""Recreates the damaged indexes that a scan finds, and scans again."""
+
+import psycopg
+from msgspec.structs import replace
+
+from ....ledger.store.damage import IndexDamaged, StorageDamaged
+from ....ledger.store.indexes import recreate_index
+from .outcome import ScrubOutcome, outcome_of
+from .process import ScrubTarget, scan_in_child
+
+
+async def scan_and_reindex(target: ScrubTarget) -> ScrubOutcome:
+    """Returns the outcome of the last scan. An index is recreated only once, and else stays a finding.
+
+    Raises ScrubPostponed.
+    """
+    while True:
+        outcome = await scan_in_child(target)
+        indexes = [index for index in outcome.damaged_indexes if index not in target.recreated]
+        if not indexes:
+            return outcome
+        try:
+            for index in indexes:
+                await recreate_index(target.dsn, IndexDamaged(index, outcome.damaged_indexes[index]))
+        except StorageDamaged as damage:
+            return outcome if outcome.damage else outcome_of([damage])
+        except (TimeoutError, psycopg.Error):
+            return outcome
+        target = replace(target, recreated=[*target.recreated, *indexes])
