@@ -11,7 +11,7 @@ GROUPS = {
     """,
     "voting": """
         opening rounds RollListed casting paper closing EpochEnded
-        corrections withdrawals statements reissuing
+        corrections withdrawals statements reissuing pausing resumed
     """,
     "result": """
         board publishing release counting count count_gate TallyAttested

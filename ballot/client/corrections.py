@@ -1,4 +1,4 @@
-"""What corrections mean for a voter: when ballots are taken, the notice, and withdrawals. The log must prove each."""
+"""What corrections mean for a voter: how ballots are taken, the notice, and withdrawals. The log proves each."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -12,7 +12,12 @@ from .log import Log
 from .trust import Untrusted, doubting, number_in
 from .vote import TrustedElection
 
-_KINDS = {"started_early": "ElectionStartedEarly", "deadline_moved": "DeadlineMoved", "notice": "NoticeShown"}
+_KINDS = {
+    "started_early": "ElectionStartedEarly",
+    "deadline_moved": "DeadlineMoved",
+    "notice": "NoticeShown",
+    "resumed": "ElectionResumed",
+}
 _CANDIDACIES = {"withdrawn": "CandidateWithdrawn", "reinstated": "CandidateReinstated"}
 
 
@@ -36,6 +41,8 @@ async def corrected(
         entry = await log.told(newest[kind], _KINDS[kind], {"eid": election.eid}, as_member=as_member)
         if kind == "notice":
             election = replace(election, notice=str(entry.fields.get("text")))
+        elif kind == "resumed":
+            election = replace(election, is_resumed=True)
         elif kind == "started_early":
             election = replace(election, started_us=entry.time_us)
         else:
@@ -64,6 +71,11 @@ def _with_candidacy(election: TrustedElection, entry: Entry, *, undo: bool) -> T
 
 def _require_order(election: TrustedElection, kind: str, entry: Entry) -> None:
     """A correction that the log has may be void. Raises Untrusted unless the organiser signed this one."""
-    acts = {"notice": orders.noticing(election.notice), "deadline_moved": orders.extending(election.moved_to_us)}
+    pause = entry.fields.get("pause")
+    acts = {
+        "notice": orders.noticing(election.notice),
+        "deadline_moved": orders.extending(election.moved_to_us),
+        "resumed": orders.resuming(pause if isinstance(pause, bytes) else b""),
+    }
     if not election.is_ordered(acts.get(kind, orders.STARTING), entry):
         raise Untrusted("the organiser did not sign what the node shows")

@@ -5,6 +5,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from functools import partial
 from typing import Any
 
+from ..ledger.format import receipt as receipts
 from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.checkpoint import Checkpoint, parse_body, read_note
 from ..ledger.format.entry import Entry, parse
@@ -74,8 +75,7 @@ class Log:
         checkpoint, proof = self._signed(note), list[bytes]()
         if checkpoint is not None and self._may_be_lost:
             # A lone node may have been restored since the last run, and could then prove nothing about what was kept.
-            for change in await self._changes_of(self.public.get, checkpoint.size):
-                self.trust.forget_lost(change)
+            self.trust.forget_restored(await self._changes_of(self.public.get, checkpoint.size, after=1))
             self._may_be_lost = False
         if checkpoint is not None:
             proof, newest = await self._consistency(*self.trust.span(checkpoint))
@@ -93,6 +93,24 @@ class Log:
         """The index of this very ballot in the log, proven by the receipt. Raises Untrusted, NoAnswer."""
         await self.believe(note_of(text))
         return self.trust.receipt(text, body)[0]
+
+    async def has_lost(self, text: bytes) -> bool:
+        """Tells whether a recovery has lost the entry of a stored receipt. Raises Untrusted, Refused, NoAnswer.
+
+        A request for the entry shows whose it is, so that is the last resort.
+        """
+        size = (await self.checkpoint(1)).size
+        if all(change.kind != RECOVERED for change in await self._changes_of(self.public.get, size, after=1)):
+            return False
+        with doubting("the receipt"):
+            receipt = receipts.parse(text)
+            earlier = read_note(receipt.note)
+        if earlier.size <= size:
+            proof, _ = await _consistency(self.public.get, earlier.size, size)
+            if self.trust.continues(earlier, proof):
+                return False
+        index = receipt.index + 1
+        return index > size or (await self.entry(index, as_member=False)).header != receipt.header
 
     def _signed(self, note: bytes) -> Checkpoint | None:
         try:

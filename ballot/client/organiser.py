@@ -330,6 +330,16 @@ class Organiser:
         body: dict[str, Any] = {"reason": reason} if reason else {}
         return await self._order(election, orders.CANCELLING, "/cancel", body if mail else {"mail": False})
 
+    async def resume(self, election: bytes) -> dict[str, Any]:
+        """Lets a paused election go on, and states that it never ended after the backup. Returns it."""
+        pause = (await self.election(election)).get("pause")
+        act = orders.resuming(unb64(pause["hash"]) if pause else b"")
+        return await self._order(election, act, "/resume", {"never_ended": True})
+
+    async def vote_again(self, election: bytes) -> dict[str, Any]:
+        """Cancels a paused election, and returns it. Its `replaced_by` is the draft of its repeat."""
+        return await self._ask("POST", election, "/vote-again", {})
+
     async def start(self, election: bytes, *, mail: bool = False) -> dict[str, Any]:
         """Lets voting begin now in a scheduled election. Returns it."""
         return await self._order(election, orders.STARTING, "/start", {"mail": mail})

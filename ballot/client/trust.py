@@ -92,6 +92,7 @@ class Trust:
         self.succession = Succession.founded(founders)
         self.step: tuple[Checkpoint, tuple[bytes, ...]] = (self.newest, ())
         self._accepted: set[bytes] = set()
+        self._recoveries: dict[int, bytes] = {}  # The hash of each one that was followed, by its index.
 
     @classmethod
     def in_genesis(cls, header: bytes, public: bytes) -> Trust:
@@ -116,6 +117,27 @@ class Trust:
             raise ValueError("an entry's hash has 32 bytes")
         self._accepted.add(entry_hash)
 
+    def forget_restored(self, changes: Sequence[Entry]) -> None:
+        """Does what `forget_lost` does, given all changes of members that a lone node shows.
+
+        A second restore may also have lost a recovery that was followed here, and may stand at the same index.
+        """
+        recoveries = {change.index: change for change in changes if change.kind == RECOVERED}
+        shown = {change.hash for change in recoveries.values()}
+        if shown.issuperset(self._recoveries.values()):
+            for change in changes:
+                if change.index > self.succession.newest:
+                    self.forget_lost(change)
+        elif recoveries and (newest := recoveries[max(recoveries)]).hash not in self._recoveries.values():
+            self._require_accepted(newest)
+            self.newest = self._first
+            self.succession = Succession(self.succession.lists[:1])
+            self._recoveries = {}
+
+    def _require_accepted(self, restore: Entry) -> None:
+        if restore.hash not in self._accepted:
+            raise UnconfirmedRecovery(UnsignedRecovery(restore, "it was restored, and lost entries that you saw"))
+
     def forget_lost(self, change: Entry) -> None:
         """Begins again at the genesis, if `change` says that a lone node was restored, and lost entries that were seen
         here. Only an accepted recovery may do that. Raises UnconfirmedRecovery, Untrusted.
@@ -123,8 +145,7 @@ class Trust:
         with doubting("an entry that was shown"):
             is_lost = change.index <= self.newest.size and is_restore(change, self.succession.members)
         if is_lost:
-            if change.hash not in self._accepted:
-                raise UnconfirmedRecovery(UnsignedRecovery(change, "it was restored, and lost entries that you saw"))
+            self._require_accepted(change)
             self.newest = self._first
 
     def may_have_lost(self, change: Entry) -> bool:
@@ -144,12 +165,14 @@ class Trust:
         fresh = copy(self)
         fresh.newest = self._first
         fresh.succession = Succession(self.succession.lists[:1])
+        fresh._recoveries = {}
         fresh.follow_changes(changes, note, proof)
         if not any(change.entry.hash in self._accepted and self.may_have_lost(change.entry) for change in changes):
             raise Untrusted("no accepted recovery explains why entries that you saw are missing")
         self.succession = fresh.succession
         self.newest = fresh.newest
         self.step = fresh.step
+        self._recoveries = fresh._recoveries
 
     def follow_changes(self, changes: Sequence[ShownChange], note: bytes, proof: Sequence[bytes]) -> Checkpoint:
         """Accepts changes of members, given in order, and the checkpoint of `note`, which covers them.
@@ -173,6 +196,9 @@ class Trust:
                 assert change.announcement is not None
                 _check_included(change.announcement, checkpoint, change.announced)
         self.succession, self.newest, self.step = succession, newest, (before, tuple(proof))
+        self._recoveries |= {
+            change.entry.index: change.entry.hash for change in changes if change.entry.kind == RECOVERED
+        }
         return checkpoint
 
     def _approved(self, changes: Sequence[ShownChange]) -> tuple[Succession, list[Handover | None]]:
@@ -194,14 +220,24 @@ class Trust:
         """Accepts a verified checkpoint if it fits the newest one seen, and keeps the larger one. Raises Fork."""
         self.newest, self.step = self._continued(checkpoint, proof), (self.newest, tuple(proof))
 
+    def continues(self, earlier: Checkpoint, proof: Sequence[bytes]) -> bool:
+        """Tells whether the proof shows that the newest checkpoint extends this one."""
+        try:
+            _check_continues(earlier, self.newest, proof)
+        except Fork:
+            return False
+        return True
+
     def _continued(self, checkpoint: Checkpoint, proof: Sequence[bytes]) -> Checkpoint:
         older, newer = sorted((self.newest, checkpoint), key=lambda point: point.size)
         _check_continues(older, newer, proof)
         return newer
 
     def kept(self) -> bytes:
-        """The lists of members, for a later `resume`."""
-        return encode_map({"lists": [[index, one.to_fields()] for index, one in self.succession.lists]})
+        """The lists of members and the recoveries, for a later `resume`."""
+        lists = [[index, members.to_fields()] for index, members in self.succession.lists]
+        recoveries = {"recoveries": list(map(list, self._recoveries.items()))} if self._recoveries else {}
+        return encode_map({"lists": lists, **recoveries})
 
     def resume(self, checkpoint: Checkpoint | None, kept: bytes | None = None) -> None:
         """Continues where an earlier run stopped.
@@ -214,8 +250,10 @@ class Trust:
         if kept is not None:
             with doubting("the members kept from an earlier run do not parse"):
                 found = tuple((int(index), membership_of(fields)) for index, fields in decode_map(kept)["lists"])
+                recoveries = dict(decode_map(kept).get("recoveries", ()))
             if found[:1] == self.succession.lists[:1]:
                 self.succession = Succession(found)
+                self._recoveries = recoveries
 
     def entry(self, header: bytes, public: bytes, index: int, checkpoint: Checkpoint, proof: Sequence[bytes]) -> Entry:
         """Entry `index`, if the proof shows that it is in the tree of an accepted checkpoint. Raises Untrusted."""

@@ -38,11 +38,17 @@ class TrustedElection:
     withdrawn: frozenset[tuple[int, str]] = frozenset()  # Each candidate's question and name.
     voter: bytes = field(default=b"", compare=False)  # Whose ballot it is, as a node says, if that is clear.
     holder: bytes = field(default=b"", compare=False)  # Our own id, if we cast it as a proxy.
+    is_resumed: bool = False  # It went on after a restore.
 
     @property
     def voting(self) -> SchemeVoting:
         """A voter's steps in its ballot scheme."""
         return voting_named(self.definition.scheme)
+
+    @property
+    def casts_signed_in(self) -> bool:
+        """Whether the server gets the ballot together with the login."""
+        return self.voting.casts_signed_in or self.is_resumed
 
     @property
     def is_named(self) -> bool:

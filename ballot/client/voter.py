@@ -126,7 +126,7 @@ class Voter:
                 election = await corrected_anonymously(self.log, election)
         vote.check_recorded_for(election, text)
         election.voting.check_recorded(election, text)
-        if election.voting.casts_signed_in:
+        if election.casts_signed_in:
             self.account.api.index = max(self.account.api.index, index)
         if index != answer.get("index"):
             raise Untrusted("the answer names another place than its receipt")
@@ -136,8 +136,31 @@ class Voter:
         self.keep(msgspec.structs.replace(secrets, receipt=text, older=older.body(), consistency=proof))
         return index
 
+    async def set_lost_receipt_aside(self, election: vote.TrustedElection) -> bool:
+        """Tells whether a recovery has lost the stored receipt's ballot, which can then be cast again.
+
+        The receipt is kept as evidence, in a record of its own. Raises Untrusted, NoAnswer, and Refused(BallotLost) if
+        the ballot must not be cast again.
+        """
+        secrets = self.secrets(election)
+        if not (secrets and secrets.receipt and await self.log.has_lost(secrets.receipt)):
+            return False
+        if not election.casts_signed_in:
+            detail = (
+                "the server was restored, and your ballot was lost. You can cast it again only if the organiser "
+                "resumes the election: keep your receipt, and tell the organiser"
+            )
+            raise Refused(409, "BallotLost", detail)
+        evidence = f"lost-{secrets.eid.hex()}-{sha256(secrets.receipt).hexdigest()[:8]}"
+        self._store.save(evidence, encode_secrets(secrets))
+        self.keep(msgspec.structs.replace(secrets, receipt=b"", older=b"", consistency=()))
+        return True
+
     def recheck(self, election: vote.TrustedElection) -> int:
-        """Verifies the stored receipt again, without asking anybody. Returns the index. Raises Untrusted, NotReady."""
+        """Verifies the stored receipt again, without asking anybody. Returns the index. Raises Untrusted, NotReady.
+
+        It cannot notice that a recovery has lost the ballot, so call `set_lost_receipt_aside` first.
+        """
         secrets = self.secrets(election)
         if secrets is None or not secrets.receipt:
             raise NotReady("there is no receipt")

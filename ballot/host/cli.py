@@ -406,12 +406,14 @@ def backup(folder: HostFolder, file: BinaryIO | None) -> None:
 @click.argument("file", type=click.File("rb"))
 @data_option
 @click.option("--yes", is_flag=True, help="Do not ask whether the old server is gone.")
-def restore(file: BinaryIO, folder: HostFolder, yes: bool) -> None:
+@click.option("--pause", is_flag=True, help="Pause open elections instead of cancelling them, so that they can go on.")
+def restore(file: BinaryIO, folder: HostFolder, yes: bool, pause: bool) -> None:
     """Bring the backup in FILE to an empty machine, after the server was lost.
 
     It asks for the backup key, or reads it from standard input. The public log will say that what came after the backup
-    is lost. So that nobody gets two votes, an election in which people may have voted since is cancelled, and copied
-    into a new draft. Afterwards, start the server with `ballot host install`.
+    is lost. With --pause, most open elections keep the ballots in the backup, and their organisers can let them go on.
+    Any other election in which people may have voted since is cancelled, and copied into a new draft. Afterwards, start
+    the server with `ballot host install`.
     """
     import psycopg
 
@@ -423,13 +425,18 @@ def restore(file: BinaryIO, folder: HostFolder, yes: bool) -> None:
         say(f"This is {head.belongings.config.name} as of {head.at:%Y-%m-%d %H:%M} UTC. All that came later is lost.")
         if (newest := newest_beside(Path(file.name))) and newest.name != Path(file.name).name:
             say(f"Warning: the newest backup in that folder is another one, {newest.name}.")
+        if not pause:
+            say(
+                "Without --pause, open elections are cancelled, and everybody votes again. With it, most keep the "
+                "ballots in the backup, and only those who voted later must return."
+            )
         if not yes:
             click.confirm("Is the old server gone for good, and is this its newest backup?", abort=True)
 
     with in_one_line(OSError, psycopg.Error):
         _refuse_record(file)
         restoring.require_room(folder)
-        say(*restoring.restore(folder, file, ask_secret("The backup key"), confirm))
+        say(*restoring.restore(folder, file, ask_secret("The backup key"), confirm, pause=pause))
     say("Restored. Let the name lead to this machine, and run `ballot host install`.")
 
 

@@ -17,22 +17,30 @@ import psycopg
 from psycopg import AsyncConnection
 
 from ..ledger.format.entry import Entry, EntryError
-from ..ledger.store.damage import PartLost
 from ..node.config import Settings
-from ..node.recover import describe_second_steps, end_api_keys, recover, recoveries_to_accept, without_duties
+from ..node.interrupted import settle_elections
+from ..node.recover import (
+    describe_loss,
+    describe_second_steps,
+    end_api_keys,
+    rebuild_restored,
+    recover,
+    recoveries_to_accept,
+    warn_of_loss,
+    without_duties,
+)
 from ..projections.accounts.people import addresses_of
 from ..projections.db.private import PrivateReader
 from ..projections.db.rows import column
 from ..projections.elections import committee
-from ..projections.engine.rebuild import Rebuild
 from ..voting.tables import ids_in
 from .admins import holders_of
 from .backup import BackupHead, open_backup
 from .config import HostConfig, HostError, HostFolder, replace_file
 from .dumps import load_dump
-from .interrupted import settle_elections
 from .servers import host_servers, is_running
 
+AUDIT_OF_PAUSES = ", and 0.9.0 for an election that was paused"
 _EVER_HAD_A_ROLE = "select role from roles join accounts using (user_id) where tag = %s"
 _SEATS = (
     "select organiser || coalesce(organisers, '') || coalesce(observers, '') from elections where election = any(%s)"
@@ -55,7 +63,13 @@ def rehearse(file: IO[bytes], key: str) -> BackupHead:
 
 
 def restore(
-    folder: HostFolder, file: IO[bytes], key: str, confirm: Callable[[BackupHead], None], *, is_rehearsal: bool = False
+    folder: HostFolder,
+    file: IO[bytes],
+    key: str,
+    confirm: Callable[[BackupHead], None],
+    *,
+    is_rehearsal: bool = False,
+    pause: bool = False,
 ) -> list[str]:
     """Returns what happened, in sentences. `confirm` raises to leave all as it is. Raises HostError, and what `recover`
     does. After an error, the folder is of use only to another restore.
@@ -77,7 +91,7 @@ def restore(
             others = {one.node: (one.name, config.peer_port) for one in head.belongings.config.hosts}
             others.pop(config.node, None)
             settings = replace(servers.node.settings, peers=others)
-            recovery, said = asyncio.run(_go_on(settings, is_rehearsal=is_rehearsal))
+            recovery, said = asyncio.run(_go_on(settings, is_rehearsal=is_rehearsal, pause=pause))
             if accepted := recoveries_to_accept(settings, recovery):
                 config = msgspec.structs.replace(config, accept_recovery=accepted)
                 said.append("The pages accept this recovery. Make any pages in one file again, with --accept-recovery.")
@@ -136,44 +150,26 @@ async def _what_may_be_back(settings: Settings) -> list[str]:
         "Additions and removals of voters, corrections of addresses, changes of dates, erasures, withdrawals of "
         "candidates, revocations of proxies and replacements of voting codes since the backup are undone, also in the "
         "repeat of a cancelled election. Organisers must redo them before they open it, and then add any notice on "
-        "the ballot again.",
+        "the ballot again. In a paused election they must also redo the paper ticks, before they resume it.",
     ]
 
 
-async def _rebuild_tables(settings: Settings, *, is_rehearsal: bool) -> list[str]:
-    """Recreates the tables from the log, because damage to them could let an election go on that has lost votes.
-
-    If a private part is lost, the tables stay, since they still have what it said. That gives a warning, and fails a
-    rehearsal with HostError.
-    """
-    try:
-        async with Rebuild.begin(settings.dsn, settings.vault()) as rebuild:
-            await rebuild.replay(lambda applied, target: None)
-            if rebuild.loss:
-                raise rebuild.loss
-            await rebuild.finish(lambda applied, target: None)
-    except PartLost as loss:
-        warning = f"this backup has lost the private part of entry {loss.first}, which an earlier backup may still have"
-        if is_rehearsal:
-            raise HostError(warning) from loss
-        return [f"WARNING: {warning}. Without that part, the tables could not be checked."]
-    return []
-
-
-async def _go_on(settings: Settings, *, is_rehearsal: bool) -> tuple[Entry, list[str]]:
+async def _go_on(settings: Settings, *, is_rehearsal: bool, pause: bool = False) -> tuple[Entry, list[str]]:
     """Recovers, and settles the elections. Returns the recovery's entry, and what the operator is told."""
     try:
         entry = await recover(settings, force=is_rehearsal, confirm=lambda plan: True, restored=True)
-        warnings = await _rebuild_tables(settings, is_rehearsal=is_rehearsal)
+        loss = await rebuild_restored(settings)
     except EntryError as error:
         raise HostError(f"the log in this backup is damaged, so try an earlier backup ({error})") from error
+    if loss and is_rehearsal:
+        raise HostError(describe_loss(loss))
     assert entry is not None
     said = [
         f"Entry {entry.index} of the public log says for ever that what came after the backup is lost.",
         f"Publish its hash, by which voters' and observers' programs accept that: {entry.hash.hex()}",
-        "Whoever audits this log needs version 0.2.0 or later.",
     ]
     async with without_duties(settings, entry.index):
         said.append(await end_api_keys(settings))
-        said += await settle_elections(settings)
-    return entry, [*said, *warnings]
+        said += await settle_elections(settings, pause=pause)
+    said.append(f"Whoever audits this log needs version 0.2.0 or later{AUDIT_OF_PAUSES if pause else ''}.")
+    return entry, [*said, *warn_of_loss(loss)]

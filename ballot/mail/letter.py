@@ -65,13 +65,14 @@ Kind = Literal[
     "mentions",
     "voters_erased",
     "restored",
+    "resumption",
 ]
 
 LANGUAGES: tuple[Language, ...] = get_args(Language)
 KINDS: tuple[Kind, ...] = get_args(Kind)
 _TO_TRUSTEES = "release", "key_round", "count_turn", "key_spent"
 _INVITATIONS = "invitation", "corrected", "vote_again", "repeat", "meeting"
-_BEFORE_VOTING = *_INVITATIONS, "reminder"
+_BEFORE_VOTING = *_INVITATIONS, "reminder", "resumption"
 
 
 class Letterhead(NamedTuple):

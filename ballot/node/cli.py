@@ -154,7 +154,8 @@ def node_resync(discard_evidence: bool) -> None:
 @click.option("--yes", "confirmed", is_flag=True, help="Do not ask for confirmation.")
 @click.option("--force", is_flag=True, help="Go on even if other nodes seem to be running.")
 @click.option("--restored", is_flag=True, help="The database was restored from a dump, as no node was left.")
-def node_recover(confirmed: bool, force: bool, restored: bool) -> None:
+@click.option("--pause", is_flag=True, help="Pause open elections, so that they can go on without double votes.")
+def node_recover(confirmed: bool, force: bool, restored: bool, pause: bool) -> None:
     """Go on with this node alone, after a majority of the cluster is lost for good.
 
     If you can start a majority of the nodes again, do that instead: then nothing is missing. Otherwise some recorded
@@ -164,7 +165,8 @@ def node_recover(confirmed: bool, force: bool, restored: bool) -> None:
     1. Destroy what is left of the lost nodes. If they came back, there would be a second cluster under the same name.
     2. Stop this node. If several nodes are left, run this command on each one, but do not confirm. Choose the one
        whose last entry has the highest term and, among equal terms, the highest index.
-    3. Run this command there, with the node's environment. It keeps all entries and makes this the only member.
+    3. Run this command there, with --pause and the node's environment. It keeps all entries, and makes this the only
+       member. An open election then waits for its organiser, or is cancelled if it cannot go on safely.
     4. Set BALLOT_ACCEPT_RECOVERY as printed, so that the pages accept the recovery.
     5. Start the node, and add new ones under new numbers: `ballot keys node`, `ballot node add`.
 
@@ -173,12 +175,17 @@ def node_recover(confirmed: bool, force: bool, restored: bool) -> None:
     """
     import psycopg
 
-    from .recover import describe_second_steps, end_api_keys, recover, recoveries_to_accept, without_duties
+    from .recover import follow_up, recover, recoveries_to_accept
 
     settings = settings_or_exit()
 
     def confirm(lines: Sequence[str]) -> bool:
         click.echo("\n".join(lines))
+        if not pause:
+            click.echo(
+                "WARNING: without --pause, members could vote twice in an open election, and the mix-net's are "
+                "cancelled. With it, most keep their ballots and can go on safely"
+            )
         return confirmed or click.prompt(f"Type {settings.node} to recover from this node") == str(settings.node)
 
     with in_one_line(psycopg.Error):
@@ -192,15 +199,9 @@ def node_recover(confirmed: bool, force: bool, restored: bool) -> None:
         click.echo("then run `ballot pages publish`, and make any pages in one file again, with --accept-recovery")
         click.echo("on Swarm, set it in swarm-stack.yml; on a host, use `ballot host install --accept-recovery`")
     click.echo(f"publish the hash of that entry, by which voters accept it: {entry.hash.hex()}")
-
-    async def end_keys() -> str:
-        async with without_duties(settings, entry.index):
-            return await end_api_keys(settings)
-
-    if restored:
-        with in_one_line(psycopg.Error):
-            click.echo(asyncio.run(end_keys()))
-            click.echo("\n".join(asyncio.run(describe_second_steps(settings))))
+    with in_one_line(psycopg.Error):
+        for line in asyncio.run(follow_up(settings, entry, restored=restored, pause=pause)):
+            click.echo(line)
 
 
 @click.command()

@@ -20,12 +20,15 @@ from ..ledger.members.survivor import RecoveryRefused, Survivor
 from ..ledger.node import Node
 from ..ledger.raft.quorum import has_majority
 from ..ledger.rpc import RpcServer
+from ..ledger.store.damage import PartLost
 from ..ledger.store.migrate import migrate
 from ..projections.accounts.api_keys import revocations
 from ..projections.accounts.people import addresses_of, with_second_step
 from ..projections.db.private import PrivateReader
 from ..projections.engine.machine import ElectionMachine
+from ..projections.engine.rebuild import Rebuild
 from .config import Settings
+from .interrupted import settle_elections
 from .operator import record
 
 CONNECT_TIMEOUT_S = 2.0
@@ -63,6 +66,41 @@ async def recover(
 def recoveries_to_accept(settings: Settings, recovery: Entry) -> str:
     """Returns the new value of BALLOT_ACCEPT_RECOVERY, or "" if the recovery replaced nobody and so needs none."""
     return write_recoveries(settings.accepted_recoveries | {recovery.hash}) if recovery.fields.get("lost") else ""
+
+
+async def rebuild_restored(settings: Settings) -> PartLost | None:
+    """Recreates the tables from the log, because damage to them could let an election go on that has lost votes.
+
+    If a private part is lost, it returns that loss, and the tables stay, since they still have what the part said.
+    """
+    try:
+        async with Rebuild.begin(settings.dsn, settings.vault()) as rebuild:
+            await rebuild.replay(lambda applied, target: None)
+            if rebuild.loss:
+                raise rebuild.loss
+            await rebuild.finish(lambda applied, target: None)
+    except PartLost as loss:
+        return loss
+    return None
+
+
+def describe_loss(loss: PartLost) -> str:
+    return f"this backup has lost the private part of entry {loss.first}, which an earlier backup may still have"
+
+
+def warn_of_loss(loss: PartLost | None) -> list[str]:
+    return [f"WARNING: {describe_loss(loss)}. Without that part, the tables could not be checked."] if loss else []
+
+
+async def follow_up(settings: Settings, recovery: Entry, *, restored: bool, pause: bool) -> list[str]:
+    """Does what must be done before the recovered node serves anybody. Returns what the operator is told."""
+    if not (restored or pause):
+        return []
+    report = warn_of_loss(await rebuild_restored(settings)) if restored else []
+    async with without_duties(settings, recovery.index):
+        report += await settle_elections(settings, pause=True) if pause else []
+        report += [await end_api_keys(settings)] if restored else []
+    return [*report, *await describe_second_steps(settings)] if restored else report
 
 
 @asynccontextmanager

@@ -1,6 +1,6 @@
 """The commands of `ballot organiser` that correct an election after its opening, and plan its reminders."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
@@ -11,6 +11,7 @@ from ..client.organiser import Organiser
 from ..replay.corrections import correction_words, period, written
 from ..voting.candidates import UnknownCandidate, find_candidate
 from ..voting.definitions.question import Question
+from ..voting.scheme import scheme_named
 from .code_keeping import require_addresses, signing, signing_options
 from .organising import organising, reach_options
 from .prompts import ElectionCommand, confirm, election_argument, run, tell, yes_option
@@ -183,6 +184,56 @@ def give_up(election: bytes, reason: str, no_mail: bool, yes: bool, **options: A
     run(signing, work, options)
 
 
+@click.command(cls=ElectionCommand, short_help="Let an election go on that a restore paused.")
+@election_argument
+@yes_option
+@signing_options
+def resume(election: bytes, yes: bool, **options: Any) -> None:
+    """Let ELECTION go on, after a restore has paused it. Every voter is mailed whether her vote was kept.
+
+    First redo the corrections, late voters and paper ticks that came after the backup. The deadline must be at least 24
+    hours away. With --yes you state in public that nobody closed, cancelled or replaced the election after the backup.
+    """
+
+    async def work(at: Organiser) -> dict[str, Any]:
+        fields = await at.election(election)
+        if fields.get("after_restore") == "paused":
+            tell("\n".join(_costs_of_resuming(fields)))
+            confirm(yes, "Do you state that nobody closed, cancelled or replaced it after the backup?")
+        return _state(_mailed(await at.resume(election), mail=True))
+
+    run(signing, work, options)
+
+
+def _costs_of_resuming(election: Mapping[str, Any]) -> Iterator[str]:
+    until = written(datetime.fromisoformat(election["backup_until"]))
+    yield f"{election['title']}: {election['cast']} online votes were kept, up to {until}"
+    if election["pause"]["needs_lost_key"]:
+        yield "the count will need the key of a lost host"
+    if scheme_named(election["scheme"]).reserving_kinds:
+        yield "from now on the server gets each ballot together with its voter's login"
+        yield "nobody can claim an unused credential"
+        unfinished = election["issued"] - election["cast"]
+        yield f"voters who had begun but not finished at the time of the backup cannot vote: {unfinished}"
+
+
+@click.command("vote-again", cls=ElectionCommand, short_help="Repeat an election that a restore paused.")
+@election_argument
+@yes_option
+@reach_options
+def vote_again(election: bytes, yes: bool, **options: Any) -> None:
+    """Cancel ELECTION, which a restore has paused, and draft its repeat. It needs no code file."""
+
+    async def work(at: Organiser) -> dict[str, Any]:
+        fields = await at.election(election)
+        if fields.get("after_restore") == "paused":
+            confirm(yes, f"Cancel {fields['title']}, and discard its {fields['cast']} online votes?")
+        cancelled = _mailed(await at.vote_again(election), mail=True)
+        return {"status": cancelled["status"], "repeat": cancelled["replaced_by"]}
+
+    run(organising, work, options)
+
+
 @click.command(cls=ElectionCommand)
 @election_argument
 @reach_options
@@ -233,4 +284,16 @@ def _reminders_text(shown: dict[str, Any]) -> str:
     return "\n".join(written(datetime.fromisoformat(time)) for time in shown["times"]) or "no reminder is planned"
 
 
-COMMANDS = (start, back_to_draft, deadline, notice, withdraw, cancel, give_up, corrections, reminders)
+COMMANDS = (
+    start,
+    back_to_draft,
+    deadline,
+    notice,
+    withdraw,
+    cancel,
+    give_up,
+    resume,
+    vote_again,
+    corrections,
+    reminders,
+)

@@ -63,6 +63,7 @@ def _read_draft(context: click.Context, parameter: click.Parameter, value: str |
         "Prepare": "draft copy roll codes proxies committee",
         "Hold the vote": "open start remind reminders voters quorum paper close",
         "Correct": "deadline notice withdraw corrections back-to-draft cancel give-up",
+        "After a restore": "resume vote-again",
         "After the count": "results minutes second-round",
         "Keep track": "list acts keep hand-over",
     },

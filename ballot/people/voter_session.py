@@ -160,6 +160,8 @@ class VoterSession:
         if to_vote:
             if fields["status"] != "open":
                 raise NotReady(f"nobody can vote in this election now: it is {fields['status']}")
+            if fields.get("after_restore") == "paused":
+                raise NotReady("this election is paused after a restore: you will be told whether it goes on")
             if not fields["on_roll"]:
                 raise NotReady(f"{self.wallet.session.email} is not on the roll of this election")
             if (meant := self.meant(fields)).get("represented"):

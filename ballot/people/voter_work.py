@@ -29,6 +29,11 @@ from .voter_wallet import is_eid
 
 SECONDS = 60
 KEEP_TO_YOURSELF = "Keep this file to yourself: after the count, anybody who has it can see how you voted."
+LOST = "lost in a restore"
+WITH_LOGIN = (
+    "This election went on after a restore, so the server gets your ballot together with your login. "
+    "It could record whose ballot it is, and neither Tor nor --within prevents that."
+)
 SHOWS_NO_VOTE = "It proves that your ballot was recorded, and does not show how you voted."
 
 
@@ -40,19 +45,25 @@ async def elections(at: VoterSession) -> dict[str, Any]:
     while True:
         path = "/api/elections?role=voter" + (f"&cursor={cursor}" if cursor else "")
         page = (await at.voter.account.api.ask("GET", path)).json()
-        found += [_listed(at, fields) for fields in page["elections"]]
+        found += [await _listed(at, fields) for fields in page["elections"]]
         cursor = page["next"] or ""
         if not cursor:
             return {"elections": found}
 
 
-def _listed(at: VoterSession, fields: dict[str, Any]) -> dict[str, Any]:
+async def _listed(at: VoterSession, fields: dict[str, Any]) -> dict[str, Any]:
     with doubting("an election shown does not parse"):
         eid = unb64(fields["eid"]).hex() if fields["eid"] else ""
         shown = {name: fields[name] for name in ("id", "title", "status", "opens_at", "closes_at", "questions")}
     kept = at.wallet.secrets(eid) if is_eid(eid) else None
     is_void = shown["status"] == "cancelled" and kept is not None and kept.receipt
-    return shown | {"you": "cast, but not counted" if is_void else _progress(kept)}
+    if is_void:
+        return shown | {"you": "cast, but not counted"}
+    return shown | {"you": LOST if await _is_lost(at, kept) else _progress(kept)}
+
+
+async def _is_lost(at: VoterSession, kept: Secrets | None) -> bool:
+    return bool(kept and kept.receipt and await at.log.has_lost(kept.receipt))
 
 
 def show_elections(done: dict[str, Any]) -> str:
@@ -77,7 +88,7 @@ def _progress(kept: Secrets | None) -> str:
 
 async def ask(at: VoterSession, election: bytes, within: float) -> dict[str, Any]:
     opened = await at.election(election, to_vote=True)
-    if opened.voting.casts_signed_in:
+    if opened.casts_signed_in:
         raise NotReady("this election has no credentials: vote with `ballot voter cast`")
     await _get_credential(at, opened, within * SECONDS)
     return {"credential": opened.eid.hex()}
@@ -88,12 +99,12 @@ async def cast(at: VoterSession, election: bytes, votes: Sequence[str], within: 
     opened = await at.election(election)
     kept = at.voter.secrets(opened)
     if kept is not None and kept.receipt:
-        if (await at.view(election))["status"] == "cancelled":
-            raise NotReady("this election is cancelled, so your vote is not counted: vote again if it is repeated")
-        raise NotReady(f"your vote is recorded already, in entry {at.voter.recheck(opened)}; it cannot be changed")
+        await _require_lost(at, opened)
     again = kept is not None and bool(kept.body)
     answers: list[Marks] = []
     wait_s = within * SECONDS
+    if opened.is_resumed and not opened.voting.casts_signed_in:
+        tell(WITH_LOGIN)
     if again:
         tell("A ballot was sealed here before. It may have arrived, so it is sent as it is, whatever is chosen now.")
         confirm(yes, "Cast it again?")
@@ -106,7 +117,7 @@ async def cast(at: VoterSession, election: bytes, votes: Sequence[str], within: 
     await _wait(opened, wait_s, "casting")
     at.voter.fill_in(opened, answers)
     record = at.wallet.votes_folder / f"{opened.eid.hex()}.json"
-    if opened.voting.casts_signed_in:
+    if opened.casts_signed_in:
         await at.sign_in()
     try:
         index = await deliver(at.voter, opened, at.connections)
@@ -116,6 +127,15 @@ async def cast(at: VoterSession, election: bytes, votes: Sequence[str], within: 
         return {"recorded": "on the board", "eid": opened.eid.hex(), "again": again}
     tell(f"{record} is your receipt. {KEEP_TO_YOURSELF if opened.voting.receipt_shows_vote else SHOWS_NO_VOTE}")
     return {"recorded": index, "eid": opened.eid.hex(), "again": again, "receipt": str(record)}
+
+
+async def _require_lost(at: VoterSession, election: TrustedElection) -> None:
+    """Refuses a voter who has a receipt, unless a restore has lost her ballot and she may cast it again."""
+    if (await at.view(election.id))["status"] == "cancelled":
+        raise NotReady("this election is cancelled, so your vote is not counted: vote again if it is repeated")
+    if not await at.voter.set_lost_receipt_aside(election):
+        raise NotReady(f"your vote is recorded already, in entry {at.voter.recheck(election)}; it cannot be changed")
+    tell("The server was restored, and your ballot was LOST. Its receipt stays in the wallet as evidence.")
 
 
 def _tell_of_proxies(at: VoterSession) -> None:
@@ -213,7 +233,18 @@ async def status(at: VoterSession, offline: bool) -> dict[str, Any]:
     at.recall()
     kept = {eid: secrets for eid in at.wallet.eids if (secrets := at.wallet.secrets(eid)) is not None}
     boards = {} if offline else await _boards(at, kept)
-    return {"elections": [_state(at, eid, secrets, boards.get(eid, _Board())) for eid, secrets in kept.items()]}
+    states = {eid: _state(at, eid, secrets, boards.get(eid, _Board())) for eid, secrets in kept.items()}
+    for eid in () if offline else await _lost_ballots(at, kept):
+        states[eid] |= {"state": LOST, "entry": 0, "alarm": not states[eid]["cancelled"]}
+    return {"elections": list(states.values())}
+
+
+async def _lost_ballots(at: VoterSession, kept: dict[str, Secrets]) -> list[str]:
+    try:
+        return [eid for eid, secrets in kept.items() if await _is_lost(at, secrets)]
+    except (NoAnswer, Refused) as error:
+        tell(f"the receipts were not compared with the present log: {error}")
+        return []
 
 
 class _Board(NamedTuple):
@@ -278,6 +309,8 @@ def _shown(one: dict[str, Any]) -> list[str]:
         lines.append(f"  the receipt {'verifies' if one['receipt_verifies'] else 'DOES NOT VERIFY'}")
     if one["on_board"] is not None:
         lines.append(f"  your ballot is {'' if one['on_board'] else 'NOT '}on the board")
+    if one["state"] == LOST and not one["cancelled"]:
+        lines.append("  if the election goes on, `ballot voter cast` sends the same ballot again")
     if one["cancelled"]:
         lines.append("  the election was cancelled, so no vote counts")
     return lines

@@ -21,7 +21,9 @@ from ..voting.definitions.moment import to_time
 from ..voting.definitions.question import Question
 from ..voting.definitions.unopposed import vacancies_in
 from ..voting.descriptions import doc
+from ..voting.drafts.documents import decode_draft
 from ..voting.further_rounds.standing import RoundSummary
+from ..voting.outages import Outage, outages_during
 from ..voting.rulings import ruling_of
 from ..voting.seating.decision_types import Decision, ListSeats, RoundLink, RulingKind, Seat
 from ..voting.seating.unopposed import UnopposedResult
@@ -55,6 +57,14 @@ class RulingView(msgspec.Struct, frozen=True):
     taken_back: TakenBack | None
 
 
+class LostPeriod(msgspec.Struct, frozen=True):
+    """What happened in an election between its backup and the restore is lost."""
+
+    since: datetime | None
+    until: datetime | None
+    time_zone: Annotated[str, doc("The election's, in which these times are stated.")] = "UTC"
+
+
 class PollFacts(msgspec.Struct, frozen=True):
     entitled: Annotated[int, doc("How many could vote.")] = 0
     voted: Annotated[int, doc("How many did, online or otherwise.")] = 0
@@ -70,6 +80,10 @@ class PollFacts(msgspec.Struct, frozen=True):
         bool, doc("The log forked while one of its rounds was open, so votes may be missing.")
     ] = False
     broke_rule: Annotated[bool, doc("A server accepted something that the rules forbid, like a second vote.")] = False
+    lost_periods: Annotated[list[LostPeriod], doc("Of those of its rounds that were resumed after a restore.")] = []
+    allowed_double_votes: Annotated[
+        bool, doc("One of its rounds went on after a recovery without a pause, so members could vote twice.")
+    ] = False
 
 
 class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
@@ -138,6 +152,17 @@ class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
             for entry, counted in zip(lists_of(self.questions[number]), outcome.lists or (), strict=True)
         ]
         return replace(decision, lists=lists) if lists else decision
+
+
+def lost_periods(election: t.Election, outages: Sequence[Outage]) -> list[LostPeriod]:
+    """Returns one for each recovery during the election, if a restore has ever paused it."""
+    if not (election.paused_at and election.draft):
+        return []
+    zone = decode_draft(election.draft).time_zone or "UTC"
+    return [
+        LostPeriod(to_time(outage.since_us), to_time(outage.until_us), zone)
+        for outage in outages_during(election, outages)
+    ]
 
 
 def ruling_view(row: t.Ruling, encode_id: Callable[[bytes], str]) -> RulingView:

@@ -2,11 +2,22 @@
 
 from collections.abc import Iterable
 
+from ..voting.definitions.moment import zone_of
 from ..voting.definitions.question import Question
 from .catalogue import Catalogue
 from .changed_rules import amount, rules_in_words
-from .statements.model import Enumeration, Percentage, Phrase, RequiredShare, ResultStatement, RuleList, Value
+from .statements.model import (
+    Enumeration,
+    Percentage,
+    Phrase,
+    PointInTime,
+    RequiredShare,
+    ResultStatement,
+    RuleList,
+    Value,
+)
 from .statements.names import option_name
+from .times import dated
 
 
 def worded(words: Catalogue, *statements: ResultStatement) -> str:
@@ -47,6 +58,8 @@ def value_text(words: Catalogue, value: Value) -> str:
             return amount(words, rule)
         case RuleList(rules, in_meeting):
             return rules_in_words(words, rules, in_meeting)
+        case PointInTime(at, time_zone):
+            return dated(words, at, zone_of(time_zone))
         case _:
             return words.number(value)
 

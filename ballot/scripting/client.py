@@ -43,13 +43,20 @@ class Ballot:
     """Organises, votes and audits for one person at a time. An election is named by its id or its link.
 
     `nodes` is a server's address or link, or a list of them. `wallet` is the folder for a voter's secrets. `genesis` is
-    the log's published hash in hex; without it, the first log seen is remembered.
+    the log's published hash in hex; without it, the first log seen is remembered. After a restore, a wallet that saw
+    lost entries needs the hash that the operator published, in `accepted_recoveries`.
 
     Calls block. They raise Refused, NoAnswer (call again), Untrusted (stop), or ValueError for a bad argument.
     """
 
     def __init__(
-        self, nodes: str | Sequence[str], *, api_key: str = "", wallet: str | os.PathLike[str] = "", genesis: str = ""
+        self,
+        nodes: str | Sequence[str],
+        *,
+        api_key: str = "",
+        wallet: str | os.PathLike[str] = "",
+        genesis: str = "",
+        accepted_recoveries: Sequence[str] = (),
     ) -> None:
         servers = [server_in(node) for node in ([nodes] if isinstance(nodes, str) else nodes)]
         if not all(map(is_url, servers)):
@@ -58,6 +65,9 @@ class Ballot:
             raise ValueError("an API key is one word that begins with ballot_")
         if genesis and not re.fullmatch("[0-9a-fA-F]{64}", genesis):
             raise ValueError("a genesis is a hash of 64 hex digits")
+        if not all(re.fullmatch("[0-9a-fA-F]{64}", recovery) for recovery in accepted_recoveries):
+            raise ValueError("accepted_recoveries is a list of hashes, each of 64 hex digits")
+        self._accepted = [bytes.fromhex(recovery) for recovery in accepted_recoveries]
         self._session = BlockingSession(servers, api_key.strip())
         self._organiser = Organiser(self._session.api)
         self._folder = Path(wallet).expanduser().absolute() if wallet else None
@@ -123,6 +133,7 @@ class Ballot:
     def vote(self, election: str, answers: Sequence[Answer], *, voter: str = "", code: str = "") -> Recorded:
         """Casts a ballot with one answer for each question, and verifies its receipt. After a crash, call it again.
 
+        If a restore has lost the ballot and the election goes on, this sends the same ballot again, with the login.
         `voter` is a member's id, for a proxy or a shared mailbox. `code` is a voting code beside a login by mail.
         """
         election_id = election_in(election)
@@ -187,7 +198,8 @@ class Ballot:
                 yield self._log(wallet.store)
 
     def _log(self, store: Store) -> Log:
-        return self._session.run(lambda: trusted_log(self._session.connections, store, self._genesis, (), ask=False))
+        connections = self._session.connections
+        return self._session.run(lambda: trusted_log(connections, store, self._genesis, self._accepted, ask=False))
 
 
 def _content(body: Any) -> bytes | None:

@@ -30,7 +30,7 @@ def cast_vote(
     voter_id: str,
     code: str,
 ) -> Recorded:
-    """Seals these answers unless the wallet has a ballot already, and casts it unless it has a receipt."""
+    """Seals these answers unless the wallet has a ballot already, and casts it unless the log has it."""
     view = session.run(lambda: current_view(session.api, election))
     if view["status"] == CANCELLED or not is_opened(view):
         raise _not_open(view)
@@ -40,6 +40,7 @@ def cast_vote(
     voter = Voter(session.account, log, wallet.votes, member=member["id"], code=code)
     ballot = session.run(lambda: voter.fetch_election(election))
     wallet.name(ballot)
+    session.run(lambda: voter.set_lost_receipt_aside(ballot))
     secrets = voter.secrets(ballot)
     if secrets and secrets.receipt:
         return Recorded(voter.recheck(ballot), True, secrets.receipt.decode())
@@ -75,6 +76,8 @@ def _require_right_to_vote(view: dict[str, Any], member: dict[str, Any], code: s
     """Refuses before anything is sealed, because a later call would send those answers instead of its own."""
     if view["status"] != OPEN:
         raise _not_open(view)
+    if view.get("after_restore") == "paused":
+        raise Refused(409, "ElectionPaused", "the server was restored, and the organiser has not resumed the election")
     if member["represented"]:
         raise Refused(409, "ProxyGiven", "this member has given a proxy")
     if member["on_paper"]:

@@ -36,6 +36,7 @@ from .election.named_holder import AgreeToHold, NameHolder, ReleaseHolder
 from .election.nodes import PublishPages
 from .election.opening import OpenElection, StartElection
 from .election.paper import ConfirmPaperBallots, EnterPaperBallots, TickPaperVoters
+from .election.pausing import CancelPaused, PauseElection, ResumeElection
 from .election.proxies import GiveProxy, ProxySettings, TakeProxyBack
 from .election.reminders import PlanReminders, SendPlannedReminder
 from .election.replacements import CopyCorrections

@@ -41,6 +41,7 @@ from .election.messages import Count, Epoch, Hash, Id, Name, Node, P, Prime, Rsa
 from .election.nodes import ClockSetBack, MembersAnnounced, MembersChanged, PagesPublished, TermOpened
 from .election.opening import ElectionOpened, ElectionStarted, RollFrozen
 from .election.paper import PaperBallotsConfirmed, PaperBallotsEntered, PaperVotersTicked, PaperVotersUnticked
+from .election.pausing import ElectionPaused, ElectionResumed
 from .election.proxies import ProxyGiven, ProxyTakenBack
 from .election.reminders import RemindersPlanned
 from .election.retention import ErasureAsked, RecordsKept

@@ -64,6 +64,11 @@ def extending(closes_us: int) -> Act:
     return b"extend", u64(closes_us)
 
 
+def resuming(pause: bytes) -> Act:
+    """`pause` is the hash of the entry that paused the election."""
+    return b"resume", pause
+
+
 def tidy_words(text: str) -> str:
     """A notice or a reason as it goes into the log, whatever line ends and tabs an editor gave it."""
     return text.replace("\r\n", "\n").replace("\t", " ").strip()

@@ -125,6 +125,12 @@ class Scheme(ABC, Generic[D]):
     def records_ballot(self, receipt: Receipt, ballot: bytes) -> bool:
         """Whether the receipt's entry, which is of `cast_kind`, commits to this ballot. Raises ValueError."""
 
+    # -- after a restore
+
+    def obstacle_to_pause(self, definition: D) -> str:
+        """Returns why such an election cannot go on after a restore, or an empty text if it can."""
+        return ""
+
     # -- after the close
 
     def claims_until(self, definition: D, closed_us: int) -> int | UnsetType:
@@ -198,6 +204,7 @@ def named_scheme() -> SchemeName:
     return next(name for name in SCHEME_NAMES if is_named_vote(name))
 
 
+@cache
 def vote_kinds() -> frozenset[str]:
     """The kinds of all entries with which voters vote, in any scheme."""
     return frozenset(kind for scheme in schemes().values() for kind in (*scheme.reserving_kinds, scheme.cast_kind))

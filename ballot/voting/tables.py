@@ -185,12 +185,13 @@ class Conclusion(TableRow, frozen=True):
 
 @table("interruptions", Scope.RULES)
 class Interruption(TableRow, frozen=True):
-    """A restore has `cancelled` the election, or else made it a draft again: see `election/interruptions.py`."""
+    """A restore has `cancelled` or `paused` the election, or else made it a draft: see `election/interruptions.py`."""
 
     election: bytes
     made_at: int
     cancelled: bool = False
     repeat: bytes = b""  # The id that its repeat has in a meeting.
+    paused: bool = False
 
 
 @table("erased_rolls", Scope.RULES)
@@ -277,6 +278,15 @@ class Election(TableRow, frozen=True):
     replaced_by: bytes = b""  # and the other way round.
     tellers: bytes = b""  # Of a meeting and its votes: their ids, one after the other.
     declared_us: int = 0  # Of a meeting's item that needs no vote: when its officers were declared elected.
+    paused_at: int = 0  # The newest pause,
+    pause: bytes = b""  # and the hash of its entry.
+    resumed_at: int = 0  # The newest resumption.
+    resumed_us: int = 0
+
+    @property
+    def is_paused(self) -> bool:
+        """Whether a restore has paused it, and nobody has resumed it. That stays so if it is cancelled."""
+        return self.paused_at > self.resumed_at
 
     def is_past_closing_time(self, now_us: int) -> bool:
         return 0 < self.closes_us <= now_us
@@ -561,6 +571,7 @@ class Proxy(TableRow, frozen=True):
     directed: bool = False  # That entry has answers to motions.
     agreed_at: int = 0  # The entry in which this voter agreed to hold everybody's proxies, and to be known by her id.
     contests_at: int = 0  # The entry whose private part has this voter's answers to contested elections.
+    paused_at: int = 0  # The newest pause that ended a proxy which this voter had given or held.
 
 
 @table("named_holders")

@@ -173,7 +173,8 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
     if kind == "result" and await is_mailed_result_outdated(services, user, election):
         kind = "decision"
     elif kind == "invitation" and (row.replaces or body.reissue):
-        kind = "repeat" if row.after_restore == ("cancelled" if body.reissue else "repeat") else "corrected"
+        is_repeat = row.after_restore in (("cancelled", "paused") if body.reissue else ("repeat",))
+        kind = "repeat" if is_repeat else "corrected"
     if body.closes_at:
         draft = replace(draft, closes_us=given_time(body.closes_at, "closes_at"))
     # Invitations go out when the election opens, which it does at once unless it has a time.
@@ -186,7 +187,7 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
     occasion = occasion._replace(
         why=tidy_text(body.reason, "the reason"),
         ends_proxies=ends_proxies,
-        is_cancelled_by_restore=kind == "cancellation" and row.after_restore == "cancelled",
+        is_cancelled_by_restore=kind == "cancellation" and row.after_restore in ("cancelled", "paused"),
     )
     if kind in CALL_KINDS:
         occasion = await services.ask(with_call, services.private, row, occasion)

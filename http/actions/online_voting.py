@@ -26,7 +26,8 @@ from .personal_links import link_owner
 
 VOTING_REFUSALS = (
     "ElectionNotOpen ElectionClosed ElectionCancelled NotOnRoll WhoseVote AlreadyIssued VoteInProgress Overloaded "
-    "CodeNeeded CodeEnded BadSignature MailboxNeeded ProxyGiven UnknownProxy NoProxies TooManyProxies WrongElection"
+    "CodeNeeded CodeEnded BadSignature MailboxNeeded ProxyGiven UnknownProxy NoProxies TooManyProxies WrongElection "
+    "ElectionPaused"
 )
 """Those of every request to vote."""
 

@@ -62,6 +62,10 @@ class ReissueBody(DraftChange, frozen=True, forbid_unknown_fields=True):
     yes_no_if_alone: YesNoIfAlone = False
 
 
+REPEAT = ReissueBody(send=False, mail=False, yes_no_if_alone=True)
+"""Repeats an election after a restore, as a draft."""
+
+
 class CorrectionDraft(Struct, frozen=True):
     """What a correction starts from. Nominees are listed like other candidates, and those who withdrew are not."""
 
@@ -144,15 +148,19 @@ async def reissue_as_draft(services: Services, row: queries.ElectionRow) -> None
 
     Raises Refused or DefinitionError, and then leaves no unfinished copy.
     """
-    body = ReissueBody(send=False, mail=False, yes_no_if_alone=True)
-    draft, command = await _prepare(services, _random_id, row.organiser, row, body, None)
+    draft, command = await _prepare(services, _random_id, row.organiser, row, REPEAT, None)
     try:
-        await _replace(services, _random_id, row, draft, command, body)
+        await _replace(services, _random_id, row, draft, command, REPEAT)
     except Exception:
         with suppress(Refused):
             await _delete_copy(services, _random_id, command)
         raise
     await _keep_plans(services, _random_id, row.organiser, row.election, command.replacement)
+
+
+def needs_no_repeat(error: Exception) -> bool:
+    """Tells whether a repeat was refused because its further round has become unnecessary."""
+    return isinstance(error, Refused) and error.grounds.get("cause") in ("round_settled", "round_not_due")
 
 
 def _random_id(step: str) -> bytes:

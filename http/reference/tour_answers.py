@@ -115,6 +115,7 @@ _DRAFT: Example = {
     "replaced_by": None,
     "after_restore": None,
     "backup_until": None,
+    "pause": None,
     "concluded": False,
     "declared_at": None,
     "archived": False,

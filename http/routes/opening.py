@@ -129,7 +129,14 @@ class OpeningAndClosing(Routes):
             )
         return await election_view(self._services, election, user)
 
-    @route(f"POST {ELECTION}/close", "organiser", "NotOpen", appends=True, by_limited_key=True, example={})
+    @route(
+        f"POST {ELECTION}/close",
+        "organiser",
+        "NotOpen ElectionPaused TooLittleTime",
+        appends=True,
+        by_limited_key=True,
+        example={},
+    )
     async def close_election(
         self, user: bytes, election: bytes, body: Nothing, order: OrderParameter = UNSET
     ) -> ElectionView:

@@ -82,6 +82,7 @@ from ..signin.permissions import for_login, is_visible, known_election, shown_el
 from .contests import contests_with_nominees
 from .corrections import CorrectionView, correction_views, give_up_from, is_countable
 from .electors import ElectorView, elector_views, with_anonymity
+from .pause import PauseView, pause_view
 from .trustees import KeysEvent, TrusteeView, trustee_view
 
 log = logging.getLogger("ballot.elections")
@@ -199,11 +200,12 @@ class ElectionView(msgspec.Struct, frozen=True):
     replaced_by: Annotated[B64 | None, doc("The corrected election. It may still be a draft.")] = None
     after_restore: Annotated[
         AfterRestore | None,
-        doc("A restore cancelled it, cancelled the vote that it repeats, or took its opening back."),
+        doc("A restore cancelled it, cancelled the vote that it repeats, took its opening back, or paused it."),
     ] = None
     backup_until: Annotated[
         datetime | None, doc("With `after_restore`, for the committee: when the backup's log ends. Not in lists.")
     ] = None
+    pause: Annotated[PauseView | None, doc("If a restore has ever paused it. Not in lists.")] = None
     concluded: Annotated[bool, doc("It needed no vote. Its status is `cancelled`, but its result stands.")] = False
     declared_at: Annotated[datetime | None, doc("When the chair declared a meeting's unopposed item elected.")] = None
     archived: Annotated[bool, doc("It is left out of lists, unless they ask for the archive.")] = False
@@ -449,6 +451,8 @@ async def election_view(services: Services, election: bytes, user: bytes) -> Ele
             shown = msgspec.structs.replace(shown, contests=await contests_with_nominees(services, seen.election))
     if seen.seat and shown.after_restore:
         shown = msgspec.structs.replace(shown, backup_until=to_time(await services.ask(backup_until_us, election)))
+    if seen.election.pause:
+        shown = msgspec.structs.replace(shown, pause=await services.ask(pause_view, seen.election, shown.keys_needed))
     if any(correction.kind == "statement" for correction in corrected):
         shown = msgspec.structs.replace(shown, statements=await services.ask(late_statements, corrected))
     if counted:

@@ -27,6 +27,7 @@ Kind = Literal[
     "decision",
     "nomination_deadline",
     "conclusion",
+    "resumption",
 ]
 KINDS = get_args(Kind)
 State = Literal["queued", "sending", "sent", "deferred", "bounced", "unknown"]

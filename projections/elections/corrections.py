@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from ...voting.counting.withdrawal import Withdrawn
 from ..db.rows import Connection, column, fetch, select
 from . import history
+from .interruptions import STOPS
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,11 +32,11 @@ class CorrectionRow:
     after_restore: bool = False
 
 
-_ALL = """
+_ALL = f"""
 select election, made_at, kind, time_us, made_by, text, before_us, closes_us,
        coalesce(casts, 0) as count, false as on_list, 0::bigint as last_us, question, option,
        kind = 'reissued' and exists (
-           select from elections join interruptions as stop on stop.election = elections.replaces
+           select from elections join {STOPS} as stop on stop.election = elections.replaces
            where elections.election = corrections.election and stop.cancelled) as after_restore
 from corrections where election = any(%b) order by made_at"""
 

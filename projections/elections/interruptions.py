@@ -6,14 +6,28 @@ A restore runs the ledger by itself, and serves nobody meanwhile. So it has a te
 from ...ledger.format.entry import parse
 from ..db.rows import Connection, column, select
 
-_FROM_INTERRUPTION = """
-    from interruptions as stop
+
+def is_paused(election: str) -> str:
+    """Returns `tables.Election.is_paused` in SQL, for a row of `elections` with this name."""
+    return f"(coalesce({election}.paused_at, 0) > coalesce({election}.resumed_at, 0))"
+
+
+STOPS = f"""(
+    select election, made_at, repeat, paused is true as paused,
+           cancelled is true or stopped.status = 'cancelled' and {is_paused("stopped")} as cancelled
+    from interruptions join elections as stopped using (election))"""
+"""The table `interruptions`, in which an election that was cancelled during its pause counts as cancelled too."""
+_FROM_INTERRUPTION = f"""
+    from {STOPS} as stop
     where stop.election = elections.election
        or stop.cancelled and (stop.election = elections.replaces or stop.repeat = elections.election)"""
 AFTER_RESTORE = f"""(
     select case when stop.election <> elections.election then 'repeat'
-                when stop.cancelled then 'cancelled' else 'redrafted' end {_FROM_INTERRUPTION}
-    order by stop.cancelled desc, stop.made_at desc limit 1)"""
+                when stop.cancelled then 'cancelled'
+                when not stop.paused then 'redrafted'
+                when {is_paused("elections")} then 'paused' else 'resumed' end {_FROM_INTERRUPTION}
+    order by stop.election = elections.election and (stop.cancelled or stop.paused) desc,
+             stop.cancelled desc, stop.made_at desc limit 1)"""
 """The `AfterRestore` of a row of `elections`, or null."""
 
 _TERM = "(select term from ledger_entry where index = interruptions.made_at)"
@@ -28,8 +42,8 @@ _TO_ANNOUNCE = f"""
 select distinct interruptions.election from interruptions
 join elections as original using (election)
 cross join lateral (select term - {_TERM} as age from ledger_entry where index = %b) as terms
-where age = 0 or age between 1 and %b and exists (
-    select from elections where election in (original.election, original.replaced_by, repeat) and status = 'draft')"""
+where age = 0 or age between 1 and %b and (original.status = 'open' and {is_paused("original")} or exists (
+    select from elections where election in (original.election, original.replaced_by, repeat) and status = 'draft'))"""
 
 
 async def backup_until_us(connection: Connection, election: bytes) -> int:
@@ -41,6 +55,7 @@ async def backup_until_us(connection: Connection, election: bytes) -> int:
 async def interrupted_before(connection: Connection, term_opened_at: int) -> list[bytes]:
     """Lists the elections whose committees are told of a restore in the term that begins with this entry.
 
-    The first mail may have failed on a new machine. So the next few terms repeat it, while a draft still waits.
+    The first mail may have failed on a new machine. So the next few terms repeat it, while a draft or a pause
+    still waits.
     """
     return await column(connection, _TO_ANNOUNCE, (term_opened_at - 1, REMINDER_TERMS))

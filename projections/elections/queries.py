@@ -92,6 +92,10 @@ class ElectionRow:
     replaced_by: bytes | None = None
     tellers: bytes | None = None
     declared_us: int = 0
+    paused_at: int = 0
+    pause: bytes | None = None
+    resumed_at: int = 0
+    resumed_us: int = 0
     awaited_since_us: int | None = None  # Since when its trustees' part is due, if the scheme says so.
     archived: bool = False
     concluded: bool = False  # It has ended with a result that needed no vote.
@@ -104,6 +108,11 @@ class ElectionRow:
     def is_meeting(self) -> bool:
         """Whether it is a meeting's list of members."""
         return self.meeting == self.election
+
+    @property
+    def is_paused(self) -> bool:
+        """As in `tables.Election`."""
+        return self.paused_at > self.resumed_at
 
     @property
     def awaits_paper(self) -> bool:

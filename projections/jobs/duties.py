@@ -9,15 +9,17 @@ from ...ledger.raft.core import LEADER
 from ...voting import commands as c
 from ...voting.life_cycle import OPEN, SCHEDULED, Status
 from ..db.rows import Connection
+from ..elections.interruptions import is_paused
 from .duty import POLL_S, DueElection, Duty
 
 OVERDUE_S = 10.0
 """So long one leader may take to open or to close an election."""
 
 
-_SCHEDULED = """
+_SCHEDULED = f"""
 select elections.*, (select max(index) from ledger_applied) as applied from elections
-where (status = 'scheduled' and opens_us <= %b) or (status = 'open' and closes_us > 0 and closes_us <= %b)
+where (status = 'scheduled' and opens_us <= %b)
+   or (status = 'open' and closes_us > 0 and closes_us <= %b and not {is_paused("elections")})
    or (status in ('closed', 'published') and count_held and counts_us > 0 and counts_us <= %b)"""
 
 

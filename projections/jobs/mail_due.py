@@ -74,6 +74,7 @@ where mail.state in ('deferred', 'held') and mail.retry_us <= %b and not {IS_NEW
                      when 'dates' then elections.status in ('scheduled', 'open') and mail.round = orders.round
                      when 'decision' then mail.round = orders.round
                      when 'conclusion' then mail.round = orders.round
+                     when 'resumption' then elections.status = 'open' and mail.round = orders.round
                      when 'notice' then elections.status in ('scheduled', 'open') and mail.round = orders.round
                      else mail.kind <> '{RELEASE}' end"""
 

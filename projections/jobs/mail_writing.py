@@ -21,7 +21,7 @@ from ...mail.provider import Provider
 from ...mail.transport import Delivery
 from ...voting.drafts.documents import decode_draft
 from ...voting.election.addresses import NOBODY, ListedAddress
-from ...voting.election.mail import CANCELLATION, INVITATION, MailOrdered
+from ...voting.election.mail import CANCELLATION, INVITATION, RESUMPTION, MailOrdered
 from ...voting.life_cycle import OPEN
 from ..accounts.branding import current_branding
 from ..db.private import ROLLS_AT_ONCE, PrivateReader, addresses_in
@@ -34,6 +34,7 @@ from ..elections.trustees import sole_holder
 from ..mail.call_mail import CALL_KINDS, with_call
 from ..mail.correction_notes import with_corrections
 from ..mail.mail_views import RESULTS
+from ..mail.restore_mail import resumption_values
 from ..meetings.agenda import announced
 from ..results.results import with_result
 from ..roll import personal_links
@@ -73,6 +74,7 @@ class Writer:
         named = await self._members(connection, due, list(set(holders.values()))) if holders else {}
         secrets = await self._link_secrets(connection, due, occasion, members)
         kinds, letter = await _kinds(connection, due, voters), cache(occasion.letter)
+        personal = await resumption_values(connection, due.election, occasion, voters) if due.kind == RESUMPTION else {}
 
         def message(voter: bytes) -> MailMessage | Delivery:
             member = members.get(voter, NOBODY)
@@ -81,7 +83,8 @@ class Writer:
                 holder = named.get(holders[voter], NOBODY)
                 used = occasion.letter("proxy_used", None, to, name=holder.name or holder.number)
                 return self._message(used, member.address, claim, voter)
-            return self._message(letter(kinds[voter], own.get(voter), to), member.address, claim, voter)
+            written = letter(kinds[voter], own.get(voter), to, **personal.get(voter, {}))
+            return self._message(written, member.address, claim, voter)
 
         return list(zip(voters, await in_turns(message, voters), strict=True))
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from ...voting.election.mail import NOMINATION_NEWS
 from ..db.rows import Connection, column, fetch, select
 
-EACH_ROUND = "('reminder', 'dates', 'decision', 'notice', 'nomination_deadline', 'conclusion')"
+EACH_ROUND = "('reminder', 'dates', 'decision', 'notice', 'nomination_deadline', 'conclusion', 'resumption')"
 """In SQL: the kinds of mail that a voter gets again with each round."""
 RESULTS = ("result", "decision", "conclusion")
 """The kinds of mail that leave the quota to all others (`mail_budget.py`)."""

@@ -1,6 +1,6 @@
-"""Tells a committee what a restore did to its election, and what it must do now."""
+"""Tells a committee what a restore did to its election, and a voter of a resumed one what became of her vote."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ...ledger.format.base64url import b64
 from ...mail.letter import word
@@ -8,10 +8,17 @@ from ...mail.notices import Occasion, moment
 from ...voting.definitions.moment import zone_of
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.vote_links import repeat_of
-from ..db.rows import Connection
+from ..db.rows import BytesArray, Connection, column, select
 from ..elections import queries, trustees
 from ..elections.interruptions import backup_until_us
 from ..elections.queries import ElectionRow
+
+_VOTERS = """
+select asked.voter, (select online from participation where eid = %(eid)b and voter = asked.voter),
+       exists (select from proxies where election = %(election)b and voter = asked.voter and paused_at > %(since)b)
+from unnest(%(voters)b::bytea[]) as asked (voter)"""
+_PREVIOUS_RESUMPTION = """
+select made_at from corrections where election = %b and kind = 'resumed' order by made_at desc offset 1 limit 1"""
 
 
 async def with_next_steps(connection: Connection, row: ElectionRow, occasion: Occasion) -> Occasion:
@@ -21,14 +28,22 @@ async def with_next_steps(connection: Connection, row: ElectionRow, occasion: Oc
     key_holders = (await trustees.of(connection, [row.election]))[row.election]
     has_trustees = any(holder.node is None for holder in key_holders)
     keys = _step_keys(row, occasion.draft, has_repeat=has_repeat, has_trustees=has_trustees)
-    language = occasion.draft.language
-    zone = zone_of(occasion.draft.time_zone or "UTC")
-    until = moment(await backup_until_us(connection, row.election), zone, language)
-    steps = [word(key, language, time=until) for key in keys]
+    until = await _backup_until(connection, row.election, occasion.draft)
+    steps = [word(key, occasion.draft.language, time=until) for key in keys]
     return occasion._replace(id=b64(row.meeting or row.replaced_by or row.election), steps=steps)
 
 
+async def _backup_until(connection: Connection, election: bytes, draft: ElectionDraft) -> str:
+    return moment(await backup_until_us(connection, election), zone_of(draft.time_zone or "UTC"), draft.language)
+
+
 def _step_keys(row: ElectionRow, draft: ElectionDraft, *, has_repeat: bool, has_trustees: bool) -> Iterator[str]:
+    if row.after_restore == "paused":
+        yield from ("restore_paused", "restore_redo_paused")
+        if draft.proxies:
+            yield "restore_proxies"
+        yield "restore_choice"
+        return
     if row.after_restore != "cancelled":
         yield from ("restore_redrafted", "restore_redo")
         return
@@ -39,3 +54,31 @@ def _step_keys(row: ElectionRow, draft: ElectionDraft, *, has_repeat: bool, has_
         yield "restore_codes"
     if has_trustees:
         yield "restore_trustees"
+
+
+async def resumption_values(
+    connection: Connection, election: bytes, occasion: Occasion, voters: Sequence[bytes]
+) -> dict[bytes, dict[str, str]]:
+    """Returns what each voter's letter says about her own vote and her proxies.
+
+    If some voters have only a credential, nobody knows which. So all who voted online are told that they began.
+    """
+    row = await queries.election(connection, election)
+    assert row is not None, "elections stay for good"
+    language = occasion.draft.language
+    until = await _backup_until(connection, election, occasion.draft)
+    states = {
+        None: "vote_missing",
+        False: "vote_kept",
+        True: "vote_begun" if row.issued > row.cast_count else "vote_kept",
+    }
+    since = max(await column(connection, _PREVIOUS_RESUMPTION, (election,)), default=0)
+    values = {"election": election, "eid": row.eid, "since": since, "voters": BytesArray(voters)}
+    return {
+        voter: {
+            "time": until,
+            "vote": word(states[is_online], language),
+            "proxy": word("proxy_paused", language) if has_lost_proxy else "",
+        }
+        for voter, is_online, has_lost_proxy in await select(connection, _VOTERS, values)
+    }

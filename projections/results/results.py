@@ -23,6 +23,7 @@ from ..db.private import PrivateReader
 from ..db.rows import Connection, column, select
 from ..elections import corrections, history, queries
 from ..elections.forks import affected_elections, read_forks
+from ..elections.outages import losses_of
 from ..elections.queries import ElectionRow
 from ..meetings import meetings
 from ..meetings.lineage import read_lineage
@@ -61,7 +62,7 @@ async def load_result(
         questions=draft.questions,
         tally=tally,
         outcome=judged(outcomes_of(draft.questions, tally), bases) if tally else None,
-        poll=msgspec.structs.replace(poll, open_during_fork=await _was_open_during_fork(connection, row, decisions)),
+        poll=await _with_losses(connection, poll, row, decisions),
         at_opening=await history.other_verdicts(connection, row),
         annulled=next((correction.text for correction in corrected if correction.kind == "annulled"), None),
         decision=decisions or None,
@@ -79,9 +80,18 @@ async def load_result(
     return record, family
 
 
-async def _was_open_during_fork(connection: Connection, row: ElectionRow, decisions: list[Decision]) -> bool:
+async def _with_losses(
+    connection: Connection, poll: PollFacts, row: ElectionRow, decisions: list[Decision]
+) -> PollFacts:
+    """Adds what forks and recoveries of the log may have done to any of the rounds."""
     rounds = {row.election, *(unb64(link.election) for decision in decisions for link in decision.rounds)}
-    return bool(await affected_elections(connection, await read_forks(connection), rounds))
+    losses = await losses_of(connection, rounds)
+    return msgspec.structs.replace(
+        poll,
+        open_during_fork=bool(await affected_elections(connection, await read_forks(connection), rounds)),
+        lost_periods=losses.periods,
+        allowed_double_votes=losses.allows_double_votes,
+    )
 
 
 async def _vacant_seats(connection: Connection, row: ElectionRow, first: RoundLink) -> int:

@@ -10,6 +10,7 @@ from ...ledger.format.members import ANNOUNCED, CONF_KINDS, Membership, Membersh
 from ...ledger.format.recovery import KIND as RECOVERED
 from ...ledger.format.recovery import Recovery, contradictions, nodes_in_words, recovery_of
 from ...ledger.format.succession import Succession, SuccessionError, UnsignedRecovery
+from ...voting.outages import Outage
 from ..export.records import EndRecord
 from .report import RecoveryReport
 from .state import AuditState
@@ -187,6 +188,7 @@ def check_recovery(state: AuditState, entry: Entry, before: Entry | None, proven
     for problem in problems:
         state.find("RecoveryMisstated", place, problem)
     state.recoveries.append(_recovered(recovery, members, entry, proven))
+    state.outages.append(Outage(place, before.time_us, entry.time_us))
 
 
 def _leads_to(state: AuditState, note: bytes) -> bool:

@@ -44,8 +44,11 @@ def corrections_of(state: AuditState, election: bytes) -> list[CorrectionReport]
 
 
 def is_repeat_after_restore(state: AuditState, row: t.Election) -> bool:
-    """Tells whether it replaces an election that a restore cancelled."""
-    return bool(row.replaces) and any(stop.cancelled for stop in state.tables.under(t.Interruption, row.replaces))
+    """Tells whether it replaces an election that a restore cancelled, or that was cancelled during its pause."""
+    original = state.tables.get(t.Election, row.replaces)
+    if original is None:
+        return False
+    return original.is_paused or any(stop.cancelled for stop in state.tables.under(t.Interruption, row.replaces))
 
 
 def codes_on_list(state: AuditState, election: bytes, key: bytes) -> Counter[str]:

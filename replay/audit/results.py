@@ -13,6 +13,7 @@ from ...reports.record import (
     PollFacts,
     ResultRecord,
     RulingView,
+    lost_periods,
     record_of_count,
     ruling_view,
     rulings_on,
@@ -31,6 +32,7 @@ from ...voting.seating.decision_types import RoundLink
 from ...voting.vote_links import amendments_before
 from .count import Recount
 from .decisions import has_quorum, rulings_of
+from .pauses import may_have_double_votes
 from .report import ElectionReport
 from .state import AuditedElection, AuditState
 
@@ -78,6 +80,7 @@ class _Records:
         others = {
             other.question: msgspec.convert(other, OtherVerdict, from_attributes=True) for other in report.at_opening
         }
+        rounds = self._rounds(report)
         poll = PollFacts(
             entitled=report.accounting.roll,
             voted=report.accounting.cast + election.row.voted_offline,
@@ -86,7 +89,9 @@ class _Records:
             is_named=report.named,
             has_quorum=has_quorum(self._state, election),
             exposed_by_reentry=is_exposed_by_reentry(election.paper_entries),
-            open_during_fork=self._was_open_during_fork(report),
+            open_during_fork=any(was_open_during(own.row, fork) for fork in self._state.forks for own in rounds),
+            lost_periods=[period for own in rounds for period in lost_periods(own.row, self._state.outages)],
+            allowed_double_votes=any(may_have_double_votes(self._state, own) for own in rounds),
         )
         return msgspec.structs.replace(
             counted,
@@ -106,9 +111,10 @@ class _Records:
     def _election(self, name: str) -> AuditedElection:
         return self._state.elections[bytes.fromhex(name)]
 
-    def _was_open_during_fork(self, report: ElectionReport) -> bool:
+    def _rounds(self, report: ElectionReport) -> list[AuditedElection]:
+        """Returns the elections on which its decisions rest, oldest first."""
         rounds = {report.election, *(link.election for decision in report.decision or () for link in decision.rounds)}
-        return any(was_open_during(self._election(name).row, fork) for fork in self._state.forks for name in rounds)
+        return sorted(map(self._election, rounds), key=lambda election: election.row.opened_at)
 
     def _vacant_seats(self, first: RoundLink) -> int:
         row = self._election(first.election).row

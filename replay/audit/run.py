@@ -26,6 +26,7 @@ from ...voting import events as e
 from ...voting.election.book import Violation, enforce, objections
 from ...voting.fold import fold
 from ...voting.life_cycle import Status
+from ...voting.scheme import vote_kinds
 from ..export.records import CheckpointRecord, EndRecord, ExportError, Record
 from . import earlier, preparation  # noqa: F401 Importing them registers their checks.
 from .accounting import account, note_checkpoint
@@ -212,6 +213,8 @@ def _judge(state: AuditState, event: e.Event, entry: Entry) -> None:
     for objection in objections(state.tables, event, entry.time_us):
         state.find(objection.finding, entry.index, objection.detail)
     election = state.elections.get(getattr(event, "election", b""))
+    if election and entry.kind in vote_kinds():
+        election.last_vote = entry.index
     if handler := HANDLERS.get(type(event)):
         handler(state, event, entry)
     state.tables.merge(entry.index, fold(entry))

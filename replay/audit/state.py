@@ -16,6 +16,7 @@ from ...voting.election.roll import franchise_of
 from ...voting.events import Event
 from ...voting.franchise import Franchise
 from ...voting.known_keys import key_hash
+from ...voting.outages import Outage
 from ...voting.seating.decision_types import RoundLink
 from ...voting.state import Scope, TableRow, described
 from ...voting.tally import OpenedBallot
@@ -108,6 +109,7 @@ class AuditedElection:
         self.judges: tuple[int, ...] = ()  # The voting members when the count was published.
         self.is_concluded = False  # Whether its `ElectionCancelled` means that it needed no vote.
         self.paper_entries: list[list[list[str]]] = []  # The voters of each batch, in each entry of secret papers.
+        self.last_vote = 0  # The newest entry with which somebody voted, or began to.
         self.series = Series()
         self.acts: list[NotedAct] = []
         self.scheme = SchemeAudit()  # The opening puts that of its ballot scheme here.
@@ -144,6 +146,7 @@ class AuditState:
         self.genesis = b""  # The hash of entry 1.
         self.membership: Membership | None = None
         self.recoveries: list[RecoveryReport] = []
+        self.outages: list[Outage] = []
         self.forks: list[t.RecordedFork] = []
         self.elections: dict[bytes, AuditedElection] = {}
         self.unreadable = Unreadable()

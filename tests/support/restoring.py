@@ -5,14 +5,14 @@ import asyncio
 from ballot.host import restore
 
 
-async def restore_town(town):
+async def restore_town(town, *, pause=False):
     """Returns what the operator is told."""
     [node] = town.cluster.nodes
     await town.settled()
     await asyncio.to_thread(node.stop)
     node.settings.node_settings().state_file.unlink()
     try:
-        _, report = await restore._go_on(node.settings, is_rehearsal=True)
+        _, report = await restore._go_on(node.settings, is_rehearsal=True, pause=pause)
     finally:
         await _start(town)
     return "\n".join(report)

@@ -86,6 +86,8 @@ export const KINDS = {
   PaperSlipsIssued: { election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
   PaperVotersTicked: { order: optional(bytes(112)), election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
   PaperVotersUnticked: { order: optional(bytes(112)), election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
+  ElectionPaused: { election: id, eid: hash, proxies: list(pair(id, id)) },
+  ElectionResumed: { order: optional(bytes(112)), election: id, eid: hash, by: blob, pause: hash },
   ProxyGiven: { election: id, eid: bytesUpTo(32), by: blob, voter: id, holder: id, signer: optional(hash), signature: optional(bytes(64)) },
   ProxyTakenBack: { election: id, eid: bytesUpTo(32), by: blob, voter: id, holder: id, signer: optional(hash), signature: optional(bytes(64)) },
   ElectionReissued: { election: id, original: id, by: blob, casts: count },
@@ -129,6 +131,7 @@ export const KINDS = {
   TrusteeKeyLost: { election: id, eid: hash, user: id, name: label, n: rsa3072 },
   TallySeeds: { election: id, eid: hash, chunk: count, last: truth, seeds: list(blob) },
   TrusteeKeyReleased: { election: id, eid: hash, number: count, p: bytes(192), q: bytes(192), size: count, root: hash, signature: rsa3072 },
+  CastAnnounced: { election: id, eid: hash, voter: id, number: count, displaced: optional(id) },
   TrusteeEnrolled: { election: id, user: id, number: int, name: label, n: rsa3072, proof: rsa3072 },
   TrusteeKeyOffered: { node: positive, n: rsa3072, signer: hash, proof: rsa3072, signature: rsa3072 },
   MixBallotCast: { election: id, eid: hash, voter: id, weight_class: uint32, ballot: blob, input: hash, signature: optional(bytes(64)), holder: optional(id), meeting: optional(id) },
@@ -148,7 +151,7 @@ export const KINDS = {
 };
 
 /** The events that voters cause, and those of them that record a ballot. */
-export const VOTERS_KINDS = ["BallotCast", "CredentialIssued", "CredentialUnused", "MixBallotCast", "NamedBallotCast"];
+export const VOTERS_KINDS = ["BallotCast", "CredentialIssued", "CredentialUnused", "CastAnnounced", "MixBallotCast", "NamedBallotCast"];
 export const BALLOT_KINDS = ["BallotCast", "MixBallotCast", "NamedBallotCast"];
 
 /** The states of its election in which an event may come. */
@@ -203,6 +206,8 @@ export const LIFE_CYCLE = {
   PaperSlipsIssued: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
   PaperVotersTicked: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
   PaperVotersUnticked: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
+  ElectionPaused: when(["open"], "ballots", "PausedWrongly"),
+  ElectionResumed: when(["open"], "ballots", "ResumedWrongly"),
   ProxyGiven: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   ProxyTakenBack: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   ElectionReissued: when(["draft"], "ballots", "InvalidReissue"),
@@ -240,6 +245,7 @@ export const LIFE_CYCLE = {
   TrusteeKeyLost: when(["scheduled", "open", "closed", "published"], "ballots", "KeyLostWrongly"),
   TallySeeds: when(["published"], "count", "SeedsOutOfOrder"),
   TrusteeKeyReleased: when(["published", "tallied"], "count", "ReleasedTooEarly"),
+  CastAnnounced: when(["open"], "ballots", "CastOutsideElection"),
   TrusteeEnrolled: when(["draft"], "ballots", "ChangedAfterFreeze"),
   MixBallotCast: when(["open"], "ballots", "CastOutsideElection"),
   MixPartSent: when(["published"], "count", "StepOutOfTurn"),
@@ -267,6 +273,7 @@ export const CORRECTIONS = {
   OpeningTakenBack: {"kind": "back_to_draft", "by": "by", "text": "", "details": [], "only_if": ""},
   CountAllowed: {"kind": "counted_early", "by": "by", "text": "", "details": [], "only_if": "early"},
   ElectionGivenUp: {"kind": "given_up", "by": "by", "text": "reason", "details": [], "only_if": ""},
+  ElectionResumed: {"kind": "resumed", "by": "by", "text": "", "details": [], "only_if": ""},
   ElectionReissued: {"kind": "reissued", "by": "by", "text": "", "details": ["casts"], "only_if": ""},
   StatementAdded: {"kind": "statement", "by": "by", "text": "name", "details": ["question", "option", "casts"], "only_if": ""},
   ElectionPassedOn: {"kind": "passed_on", "by": "by", "text": "", "details": [], "only_if": ""},
@@ -289,6 +296,7 @@ export const SCHEME_OF = {
   TrusteeKeyLost: "blind",
   TallySeeds: "blind",
   TrusteeKeyReleased: "blind",
+  CastAnnounced: "blind",
   TrusteeEnrolled: "blind",
   TrusteeKeyOffered: "blind",
   MixBallotCast: "mixnet",
@@ -308,7 +316,7 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
 
 /**
  * What an entry of these kinds records if it has a private part.
@@ -319,7 +327,7 @@ export const MEANINGS = new Map([["ElectionCancelled", "ElectionConcluded"], ["R
 /** The kinds and meanings in each group that readers can choose. */
 export const GROUPS = {
   preparation: ["AttachmentStored", "BallotFilled", "CeremonyStarted", "CodeFileLost", "CodesGiven", "CommitteeChanged", "ContestsDirected", "DealDisputed", "ElectionAmended", "ElectionDrafted", "ElectionHandedOver", "ElectionPassedOn", "HolderAgreed", "HolderInstructed", "HolderNamed", "HolderReleased", "KeyConfirmed", "KeyDealt", "MixKeyDropped", "MixTrusteeEnrolled", "NominationChanged", "NominationTextStored", "NominationsCalled", "ProxyDirected", "ProxyGiven", "ProxyTakenBack", "TrusteeEnrolled", "TrusteeInvited", "TrusteeKeyDropped", "TrusteeWithdrawn", "VoterChanged", "VotersAdded"],
-  voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionReissued", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded"],
+  voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CastAnnounced", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionPaused", "ElectionReissued", "ElectionResumed", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded"],
   result: ["BallotsPublished", "BoardAttested", "BoardRejected", "CountAbandoned", "CountAllowed", "CountAttested", "ElectionConcluded", "ElectionGivenUp", "MixCancelled", "MixKeyLost", "MixPartSent", "MixStarted", "MixStepAttested", "NamedBallotsPublished", "NomineeRulingMade", "RemarksWritten", "RulingMade", "RulingTakenBack", "TallyAttested", "TallyPublished", "TallySeeds", "TieConceded", "TrusteeKeyLost", "TrusteeKeyReleased", "UnopposedRulingMade", "UnopposedRulingTakenBack", "VoteAnnulled", "WithdrawalsAnnulled"],
   meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "RollCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],
   mail: ["MailBounced", "MailClaimed", "MailOrdered", "MailReported", "NominationMailUpdated", "RemindersPlanned"],

@@ -6,7 +6,7 @@ from ...voting.counting.at_opening import Verdict
 from ...voting.seating.decision_types import Decision
 from ..influence import Influence
 from ..record import ResultRecord
-from .model import Phrase, ResultStatement, phrase, state
+from .model import Phrase, PointInTime, ResultStatement, phrase, state
 
 OTHER_VERDICTS = {"quorum": "opening", "majority": "opening", "no_majority": "open"}
 EFFECTS = {"none": "charts.paper.cannot", "unknown": "decision.influence.unknown", "possible": "charts.paper.could"}
@@ -15,6 +15,12 @@ EFFECTS = {"none": "charts.paper.cannot", "unknown": "decision.influence.unknown
 def doubt_statements(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
     if record.poll.open_during_fork:
         yield state("warning", "doubt", phrase("charts.forked"))
+    for period in record.poll.lost_periods:
+        since = PointInTime(period.since, period.time_zone)
+        until = PointInTime(period.until, period.time_zone)
+        yield state("warning", "doubt", phrase("charts.resumed", since=since, until=until))
+    if record.poll.allowed_double_votes:
+        yield state("warning", "doubt", phrase("charts.double_votes"))
     if record.poll.broke_rule:
         yield state("warning", "doubt", phrase("charts.broke_rule"))
     if record.poll.has_quorum is False and record.decision_of(number).verdict != "no_quorum":

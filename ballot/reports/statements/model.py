@@ -1,6 +1,7 @@
 """What a statement is made of. It belongs to no language until `..wording` renders it."""
 
 from collections.abc import Iterable
+from datetime import datetime
 from typing import Annotated, Literal
 
 import msgspec
@@ -61,7 +62,12 @@ class RuleList(msgspec.Struct, frozen=True, tag="rules"):
     in_meeting: Annotated[bool, doc("They belong to a vote of a meeting, whose roll has those present.")]
 
 
-Value = str | int | float | Phrase | Enumeration | Percentage | RequiredShare | RuleList
+class PointInTime(msgspec.Struct, frozen=True, tag="time"):
+    at: datetime | None
+    time_zone: Annotated[str, doc("The election's.")]
+
+
+Value = str | int | float | Phrase | Enumeration | Percentage | RequiredShare | RuleList | PointInTime
 
 
 class ResultStatement(msgspec.Struct, frozen=True):

@@ -11,7 +11,8 @@ TOPIC = Topic(
             KeysNotOffered IssuedOutsideElection CastNotCommitted ChunkOutOfOrder BoardDisputed BoardNotAttested
             RejectedWrongly BallotRepeated BoardUnsorted BallotKeyReused BadEnvelope BoardCountDiffers EpochWrongly
             EpochOutOfOrder EpochCountDiffers EpochTooEarly EpochTooSmall EpochNotHeldBack ClaimedTooEarly
-            ClaimedTooLate ClaimedTwice ClaimedButCast CredentialsMinted WrongIdentityKey""",
+            ClaimedTooLate ClaimedTwice ClaimedButCast CredentialsMinted WrongIdentityKey
+            CastWithoutCredential CastTwice CastMisannounced ClaimedAfterResumption""",
         "count": """
             ReleasedTooEarly ReleaseRootDiffers BadTrusteeKey SeedsOutOfOrder SeedCountDiffers BadSeed SeedKeptBack
             KeysMissing""",
@@ -23,6 +24,8 @@ TOPIC = Topic(
         "AlreadyPublished": (409, "The ballot is already published"),
         "BoardNotAttested": (409, "A majority of the nodes must check the published ballots first"),
         "CheckpointTooEarly": (409, "The checkpoint is older than the published ballots"),
+        "NotResumed": (409, "The election was not resumed after a restore"),
+        "SignInToCast": (409, "Since a restore, a ballot of this election needs its voter's login"),
         "ClaimsClosed": (410, "The time for claims is over"),
         "BadCredential": (422, "The credential is not valid"),
         "BadEnvelope": (422, "The envelope has the wrong shape"),

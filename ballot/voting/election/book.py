@@ -102,6 +102,7 @@ TOPIC_ORDER = (
     "election.archiving",
     "election.concluding",
     "election.interruptions",
+    "election.pausing",
     "mixnet.counting",
     "election.count",
     "election.rulings",

@@ -1,4 +1,4 @@
-"""Notes which elections a restore from a backup has cancelled, or made drafts again.
+"""Notes which elections a restore from a backup has cancelled, or made drafts again. `pausing.py` notes its pauses.
 
 The cause is the optional field `restored` of the usual events, so the audits of earlier versions pass such a log. It
 changes no rule, and only decides what pages, mails and minutes say.
@@ -14,8 +14,10 @@ from .book import Changes, change
 from .closing import ElectionCancelled
 from .corrections import OpeningTakenBack
 
-AfterRestore = Literal["cancelled", "repeat", "redrafted"]
-"""A restore cancelled the election, or cancelled the one that it repeats, or took its opening back."""
+AfterRestore = Literal["cancelled", "repeat", "redrafted", "paused", "resumed"]
+"""A restore cancelled the election, cancelled the one that it repeats, took its opening back, or paused it. A paused
+election is later `resumed`, or else counts as `cancelled` by the restore.
+"""
 
 
 def cancelled_by_restore(election: bytes, entry: Entry) -> Put:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Annotated, NamedTuple
 
 import msgspec
-from msgspec import UNSET
+from msgspec import UNSET, UnsetType
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
@@ -20,6 +20,7 @@ from ..state import Place, Plus, View, put
 from ..versions import Since, needs_version, only_from
 from .book import Changes, Decided, Denied, Happening, change, decision, happens, organised_by
 from .messages import Cause, Command, Count, Event, Id, Name, Number, PrivatePart, Text, read_private
+from .online_voting import require_unpaused
 from .roll import weight_of
 from .topic import Topic
 
@@ -41,6 +42,8 @@ DECISION = "decision"
 """The result again, after a ruling or a further round has changed it."""
 CONCLUSION = "conclusion"
 """The result of an election that was concluded without a vote."""
+RESUMPTION = "resumption"
+"""Tells each voter of a resumed election whether her vote was kept. The resumption orders it."""
 ORDERED = {
     NOMINATIONS: frozenset({Status.DRAFT}),
     NOMINATION_DEADLINE: frozenset({Status.DRAFT}),
@@ -52,9 +55,10 @@ ORDERED = {
     RESULT: frozenset({Status.TALLIED}),
     DECISION: frozenset({Status.TALLIED}),
     CONCLUSION: frozenset({Status.CANCELLED}),
+    RESUMPTION: frozenset({Status.OPEN}),
 }
 """The mail that an organiser orders, and in which states."""
-NEWS = (DATES, DECISION, NOTICE, NOMINATION_DEADLINE, CONCLUSION)
+NEWS = (DATES, DECISION, NOTICE, NOMINATION_DEADLINE, CONCLUSION, RESUMPTION)
 """Every round of these goes to everybody, and takes the place of one that is on its way."""
 UNASKED = (ISSUED, RELEASE)
 """Mail that is sent without an order: notes about credentials, and to trustees that their keys are needed."""
@@ -162,12 +166,18 @@ def order(view: View, cmd: OrderMail, now_us: int) -> Decided:
     election = _election_to_mail(view, cmd)
     if cmd.kind == CONCLUSION and not _is_concluded(view, election):
         raise Denied("NotOpen", "the election was cancelled, not concluded")
+    if cmd.kind == RESUMPTION:
+        raise Denied("UnknownMail", "this mail goes out when the election is resumed")
+    if cmd.kind == REMINDER:
+        require_unpaused(election)
     if not election.roll_size:
         raise Denied("RollEmpty", "the roll is empty: add voters first")
     return next_round(view, cmd.command, cmd.election, cmd.kind, now_us, cmd.text)
 
 
-def next_round(view: View, command: bytes, election: bytes, kind: str, now_us: int, text: str = "") -> list[Happening]:
+def next_round(
+    view: View, command: bytes | UnsetType, election: bytes, kind: str, now_us: int, text: str = ""
+) -> list[Happening]:
     before = _newest_order(view, election, kind)
     if before.round and before.round != before.claimed_round and kind not in NEWS:
         raise Denied("MailInProgress", "the last mails of this kind are still being sent")

@@ -16,8 +16,12 @@ from .topic import Topic
 from .voting_codes import require_code_signature, signers_key
 
 Topic(
-    findings={"ballots": "IssuedTwice NotOnRoll CastOutsideElection"},
-    refusals={"CodeEnded": (410, "This voting code has ended"), "NotOnRoll": (403, "This voter is not on the roll")},
+    findings={"ballots": "IssuedTwice NotOnRoll CastOutsideElection ActedWhilePaused"},
+    refusals={
+        "CodeEnded": (410, "This voting code has ended"),
+        "ElectionPaused": (409, "The election is paused after a restore"),
+        "NotOnRoll": (403, "This voter is not on the roll"),
+    },
 )
 
 
@@ -51,7 +55,7 @@ def admit_request(view: View, cmd: VoteCommand) -> dict[str, Any]:
 
 def require_right_to_vote(view: View, event: VoteRequest, message: bytes, now_us: int) -> None:
     """The voter is in time, is on the roll and has not voted. `message` is what a voting code must have signed."""
-    require_before_closing_time(election_of(view, event.election), event, now_us)
+    require_voting_time(election_of(view, event.election), event, now_us)
     if not weight_of(view, event.election, event.voter):
         raise Violation("NotOnRoll", "the voter is not on the roll of this election", refusal="NotOnRoll")
     require_first_vote(view, event.eid, event.voter)
@@ -59,8 +63,18 @@ def require_right_to_vote(view: View, event: VoteRequest, message: bytes, now_us
     require_proxy_in_force(view, event)
 
 
-def require_before_closing_time(election: t.Election, event: object, now_us: int) -> None:
-    """A leader could put off the close. The finding is the one that the event has in a wrong state."""
+def require_unpaused(election: t.Election) -> None:
+    if election.is_paused:
+        detail = "the server was restored from a backup, and the organiser has not yet decided whether voting goes on"
+        raise Violation("ActedWhilePaused", detail, refusal="ElectionPaused")
+
+
+def require_voting_time(election: t.Election, event: object, now_us: int) -> None:
+    """Refuses a vote during a pause, or after the closing time, since a leader could put off the close.
+
+    The finding for a late vote is the one that the event has in a wrong state.
+    """
+    require_unpaused(election)
     if election.is_past_closing_time(now_us):
         finding = getattr(event, "when", CASTING).finding
         raise Violation(finding, "the closing time has passed", refusal="ElectionClosed")

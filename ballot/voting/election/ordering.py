@@ -96,6 +96,8 @@ def _needs_order(view: View, event: AnyOrderedEvent, definition: Definition, now
             return not election.is_past_closing_time(now_us)
         case CountAllowed():
             return now_us < (election.counts_us or election.closes_us + PATIENCE_US)
+        case ElectionCancelled() if election.is_paused:
+            return False
         case ElectionCancelled():
             members = view.get(t.Members, t.IN_FORCE)
             return not (members and members.recovered_us and now_us <= members.recovered_us + AFTER_RECOVERY_US)

@@ -215,12 +215,18 @@ def require_signer(definition: Definition, member: t.Voter | None, signer: bytes
 
 @change
 def proxy_changed(event: ProxyGiven | ProxyTakenBack, entry: Entry) -> Changes:
-    name, step = event.election, Plus(1 if isinstance(event, ProxyGiven) else -1)
+    name = event.election
+    step = Plus(1 if isinstance(event, ProxyGiven) else -1)
     given = {"holder": event.holder, "signer": event.signer or b"", "given_by": event.by, "given_us": entry.time_us}
-    columns = given if step > 0 else dict.fromkeys([*given, "instructed_at", "directed", "contests_at"])
-    yield put(t.Proxy, name, event.voter, turn=Plus(1)) | Put(t.Proxy.table, (name, event.voter), columns)
+    yield Put(t.Proxy.table, (name, event.voter), given, {"turn": 1}) if step > 0 else proxy_ended(name, event.voter)
     yield put(t.Proxy, name, event.holder, held=step)
     yield put(t.ProxyCount, name, given=step)
+
+
+def proxy_ended(election: bytes, giver: bytes) -> Put:
+    """Returns the change of the row of a member whose proxy ends."""
+    columns = ("holder", "signer", "given_by", "given_us", "instructed_at", "directed", "contests_at")
+    return Put(t.Proxy.table, (election, giver), dict.fromkeys(columns), {"turn": 1})
 
 
 # -- what a proxy in force relies on

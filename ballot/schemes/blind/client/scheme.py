@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 from msgspec.structs import replace
 
-from ....client.api import Api, Reply
+from ....client.api import Api, Refused, Reply
 from ....client.log import Log
 from ....client.scheme import NotReady, SchemeVoting
 from ....client.trust import number_in
@@ -54,10 +54,8 @@ class BlindVoting(SchemeVoting):
             voter.keep(secrets)
         if secrets.credential:
             return
-        fields = {"blinded": b64(secrets.blinded), "refresh_token": voter.account.refresh_token}
-        fields |= {"voter": voter.member} if voter.member else {}
-        fields |= await _signed(voter, election, secrets.blinded)
-        reply = await voter.account.api.ask("POST", f"/api/elections/{b64(election.id)}/credential", fields)
+        path = f"/api/elections/{b64(election.id)}/{'unrecorded-credential' if election.is_resumed else 'credential'}"
+        reply = await voter.account.api.ask("POST", path, await _request(voter, election, secrets.blinded))
         bpk = rsa.modulus(voter.ballot_key(secrets))
         voter.keep(replace(secrets, credential=unblind(election, secrets, bpk, unb64(reply.json()["blind_sig"]))))
 
@@ -68,7 +66,18 @@ class BlindVoting(SchemeVoting):
         return replace(secrets, body=seal_ballot(election, voter.ballot_key(secrets), secrets, answers))
 
     async def cast(self, voter: Voter, election: TrustedElection, node: int) -> Reply:
-        return await voter.log.public.cast(voter.ballot(election), node)
+        """Sends the ballot with the login only if the log proves a resumption, and the backup lacks the ballot."""
+        ballot = voter.ballot(election)
+        try:
+            return await voter.log.public.cast(ballot, node)
+        except Refused as refused:
+            if not (election.is_resumed and refused.refusal == "SignInToCast"):
+                raise
+        secrets = voter.secrets(election)
+        assert secrets is not None, "it has the ballot"
+        fields = await _request(voter, election, secrets.blinded) | {"ballot": b64(ballot)}
+        path = f"/api/elections/{b64(election.id)}/signed-in-ballot"
+        return await voter.account.api.ask("POST", path, fields, only_at=node)
 
     async def claim_unused(self, voter: Voter, secrets: Secrets) -> int:
         _require_unused(secrets)  # A record of another scheme has no ballot key to load.
@@ -82,6 +91,13 @@ class BlindVoting(SchemeVoting):
 
 
 SCHEME = BlindVoting()
+
+
+async def _request(voter: Voter, election: TrustedElection, blinded: bytes) -> dict[str, str]:
+    """Returns the fields of a request for a credential."""
+    fields = {"blinded": b64(blinded), "refresh_token": voter.account.refresh_token}
+    fields |= {"voter": voter.member} if voter.member else {}
+    return fields | await _signed(voter, election, blinded)
 
 
 async def _signed(voter: Voter, election: TrustedElection, blinded: bytes) -> dict[str, str]:

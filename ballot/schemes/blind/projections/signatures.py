@@ -9,6 +9,7 @@ from ....voting.commands import Command
 from ....voting.events import PrivateErased
 from ....voting.state import View
 from ..voting.casting import BallotCast, CastBallot, refuse_unsigned, spends_its_key
+from ..voting.resumed import CastSignedIn
 
 KEEP_CHECKED = 4000
 
@@ -20,11 +21,11 @@ class BallotSignatures:
         self._checked: OrderedDict[bytes, bytes] = OrderedDict()
 
     def checked(self, command: Command) -> None:
-        if isinstance(command, CastBallot):
+        if isinstance(command, CastBallot | CastSignedIn):
             self._remember(command.election, command.body)
 
     def refusal(self, view: View, command: Command) -> Refusal | None:
-        return refuse_unsigned(view, command)
+        return refuse_unsigned(view, command.cast if isinstance(command, CastSignedIn) else command)
 
     def proposed(self, entry: Entry) -> None:
         if entry.kind == BallotCast.__name__:

@@ -16,7 +16,7 @@ class Credentials(Routes):
     @route(
         f"POST {ELECTION}/credential",
         "user",
-        f"{VOTING_REFUSALS} BadRequest",
+        f"{VOTING_REFUSALS} BadRequest SignInToCast",
         status=(201, 200),
         appends=True,
         by_code=True,

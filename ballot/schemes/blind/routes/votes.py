@@ -16,6 +16,7 @@ from ....http.plumbing.parse import B64, JSON, OCTETS, Input, decode, doc, media
 from ....http.plumbing.problems import Refused
 from ....http.plumbing.proofs import ConsistencyProof
 from ....http.services import Routes
+from ....ledger.client import Answer
 from ....ledger.format import receipt as receipts
 from ..actions.votes import record_ballot, record_claim
 from ..projections import boards
@@ -42,6 +43,12 @@ class CastView(msgspec.Struct, frozen=True, omit_defaults=True):
     ] = None
 
 
+def cast_view(cast: Answer, proof: ConsistencyProof | None = None) -> CastView:
+    # A receipt numbers the Merkle tree's leaves from 0, but the log numbers its entries from 1.
+    receipt = receipts.Receipt(cast.index - 1, cast.header, cast.salt, cast.proof, cast.note)
+    return CastView(cast.index, B64(cast.header), B64(cast.salt), receipts.encode(receipt).decode(), proof)
+
+
 class UnusedBody(Input, frozen=True):
     election: Annotated[B64, doc("Its `eid`, not its id.")]
     bpk: Annotated[B64, doc("The modulus of the ballot key.")]
@@ -64,7 +71,7 @@ class Votes(Routes):
         "nobody",
         "MalformedBallot UnknownElection WrongElection ElectionNotOpen ElectionClosed ElectionCancelled "
         "AlreadyCast AlreadyPublished WeakKey BadEnvelope BadCredential BadSignature TooLarge VoteInProgress "
-        "Overloaded",
+        "Overloaded ElectionPaused SignInToCast",
         status=(201, 200),
         media=(OCTETS, JSON),
         limited=True,
@@ -82,9 +89,7 @@ class Votes(Routes):
         body = await self._body(req)
         cast, proof = await record_ballot(self._services, body)
         resp.status = 201 if cast.new else 200
-        # A receipt numbers the Merkle tree's leaves from 0, but the log numbers its entries from 1.
-        receipt = receipts.Receipt(cast.index - 1, cast.header, cast.salt, cast.proof, cast.note)
-        return CastView(cast.index, B64(cast.header), B64(cast.salt), receipts.encode(receipt).decode(), proof)
+        return cast_view(cast, proof)
 
     async def _body(self, req: Request) -> bytes:
         """Reads the ballot's bytes, which come raw or wrapped in JSON."""
@@ -115,7 +120,7 @@ class Unused(Routes):
         "POST /api/votes/unused",
         "nobody",
         "BadRequest UnknownElection NotClosed ClaimsClosed WrongElection AlreadyCast WeakKey BadCredential "
-        "BadSignature TooLarge VoteInProgress Overloaded",
+        "BadSignature TooLarge VoteInProgress Overloaded SignInToCast",
         status=(201, 200),
         limited=True,
     )

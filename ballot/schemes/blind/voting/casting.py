@@ -48,8 +48,8 @@ from ....voting.election.online_voting import (
     admit_request,
     list_rows,
     request_rows,
-    require_before_closing_time,
     require_right_to_vote,
+    require_voting_time,
     voted_online,
 )
 from ....voting.election.roll import franchise_of
@@ -104,6 +104,16 @@ class CastBallot(Command, frozen=True, dict=True):
         """The parsed body. Raises BallotError."""
         return parse_ballot(self.body)
 
+    def ballot_for(self, election: t.Election) -> Ballot:
+        """Returns the parsed body. Raises Denied unless it is a ballot for this election."""
+        try:
+            ballot = self.ballot
+        except BallotError as error:
+            raise Denied(error.name, str(error)) from error
+        if election.eid and election.eid != ballot.eid:
+            raise Denied("WrongElection", "the ballot is for another election")
+        return ballot
+
 
 @TOPIC.event(Cause.VOTER, CASTING, correction=None, since=1)
 class BallotCast(BlindEvent, frozen=True, kw_only=True):
@@ -122,7 +132,14 @@ def issue(view: View, cmd: IssueCredential, now_us: int) -> Decided:
     participation = view.get(t.Participation, cmd.eid, cmd.voter)
     if participation and participation.blinded == sha256(cmd.blinded).digest():
         return Known(participation.issued_at)
+    _require_unresumed(election_of(view, cmd.election))
     return happens(CredentialIssued(**admit_request(view, cmd), blinded=cmd.blinded, blind_sig=cmd.blind_sig))
+
+
+def _require_unresumed(election: t.Election) -> None:
+    """Refuses the two separate steps while a resumed election takes votes: see `resumed.py`."""
+    if election.resumed_at and election.status is OPEN and not election.is_paused:
+        raise Denied("SignInToCast", "the election went on after a restore: vote on its page, or update your program")
 
 
 @rule(request_rows)
@@ -148,37 +165,37 @@ def ballot_rows(cmd: CastBallot) -> list[Place]:
     return [own.Cast.place(*key), own.SpentKey.place(*key)]
 
 
-@decision(ballot_rows)
+@decision(ballot_rows, lambda cmd: [own.SignedInVoting.place(cmd.election)])
 def cast(view: View, cmd: CastBallot, now_us: int) -> Decided:
     """Records a ballot, unless its key was used before. The same ballot again gets the same receipt.
 
     `Cast` has a row for each recorded ballot, and `SpentKey` for each published one. A ballot's `name` is its hash.
     """
-    try:
-        ballot = cmd.ballot
-    except BallotError as error:
-        raise Denied(error.name, str(error)) from error
     election = election_of(view, cmd.election)
-    if election.eid and election.eid != ballot.eid:
-        raise Denied("WrongElection", "the ballot is for another election")
+    ballot = cmd.ballot_for(election)
     earlier_cast = view.get(own.Cast, ballot.eid, ballot.bid)
     is_published = view.get(own.SpentKey, ballot.eid, ballot.bid) is not None
     # This precedes the check for a retry: anybody can send a published ballot again, and a receipt would reveal when it
     # was cast. While voting is open, a published ballot that was never cast is a forgery, so the voter may still vote.
     if is_published and (earlier_cast or election.status is not Status.OPEN):
         raise Denied("AlreadyPublished", "the ballot of this credential is already published")
+    signed_in = view.get(own.SignedInVoting, cmd.election)
+    if earlier_cast and signed_in and earlier_cast.cast_at > signed_in.since_at:
+        raise Denied("SignInToCast", "this ballot came with a login, and only that login gets its receipt")
     if earlier_cast and earlier_cast.name == ballot.name:
         return Known(earlier_cast.cast_at)
     event = BallotCast(election=cmd.election, eid=ballot.eid)
     if earlier_cast:
-        enforce(view, event, now_us)  # If the election is closed, that is the refusal.
+        if not signed_in:
+            enforce(view, event, now_us)  # If the election is closed, that is the refusal.
         raise Denied("AlreadyCast", "this credential was used for another ballot")
+    _require_unresumed(election)
     return happens(event, cmd.body)
 
 
 @rule()
 def no_ballot_is_cast_after_the_closing_time(view: View, event: BallotCast, now_us: int) -> None:
-    require_before_closing_time(election_of(view, event.election), event, now_us)
+    require_voting_time(election_of(view, event.election), event, now_us)
 
 
 @change
@@ -255,7 +272,7 @@ def a_claim_is_signed_by_registrar_and_ballot_key(view: View, event: CredentialU
 
 
 def franchise_claimed(election: t.Election, event: CredentialUnused) -> Franchise:
-    franchise = _signed_for(election, event)
+    franchise = signed_for(election, event)
     if franchise is None:
         raise Violation("BadCredential", "the registrar did not sign this ballot key")
     try:
@@ -280,11 +297,16 @@ def refuse_unsigned(view: View, cmd: Command) -> Refusal | None:
         return _refuse_ballot(election_of(view, cmd.election), cmd)
     if isinstance(cmd, IssueCredential):
         # A wrong signature would use up the voter's right, and every audit would blame the leader for it.
-        registrars = registrars_of(election_of(view, cmd.election).definition)
-        registrar = registrars.keys.get(franchise_of(view.get(t.Voter, cmd.election, cmd.voter)))
-        if not (registrar and check_blind_signature(registrar, cmd.blinded, cmd.blind_sig)):
+        election = election_of(view, cmd.election)
+        if not is_signed_for_voter(view, election, cmd.voter, cmd.blinded, cmd.blind_sig):
             return Refusal("MalformedCommand", "the registrar for the voter's weight did not sign the blinded message")
     return None
+
+
+def is_signed_for_voter(view: View, election: t.Election, voter: bytes, blinded: bytes, blind_sig: bytes) -> bool:
+    """Tells whether the registrar of the voter's class made this blind signature."""
+    registrar = registrars_of(election.definition).keys.get(franchise_of(view.get(t.Voter, election.election, voter)))
+    return bool(registrar and check_blind_signature(registrar, blinded, blind_sig))
 
 
 def _refuse_ballot(election: t.Election, cmd: CastBallot) -> Refusal | None:
@@ -298,7 +320,7 @@ def _refuse_ballot(election: t.Election, cmd: CastBallot) -> Refusal | None:
         len(definition.trustees), definition.pad_len
     ):
         return Refusal("MalformedBallot", "the ballot is for another election, or has another size")
-    if _signed_for(election, ballot) is None:
+    if signed_for(election, ballot) is None:
         return Refusal("BadCredential", "the registrar did not sign this ballot key")
     return None
 
@@ -315,7 +337,7 @@ def spends_its_key(view: View, entry: Entry, *, is_checked: bool) -> bool:
     return is_checked or refuse_unsigned(view, CastBallot(event.election, entry.private or b"")) is None
 
 
-def _signed_for(election: t.Election, held: Ballot | CredentialUnused) -> Franchise | None:
+def signed_for(election: t.Election, held: Ballot | CredentialUnused) -> Franchise | None:
     """Returns the franchise whose registrar signed this credential, if one did."""
     try:
         return registrars_of(election.definition).signer(held.eid, held.bpk, held.prefix, held.credential)

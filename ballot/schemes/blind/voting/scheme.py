@@ -13,7 +13,7 @@ from ....voting.election.count import PublishTally, TallyPublished
 from ....voting.election.erasing import PrivateErased
 from ....voting.election.giving_up import ElectionGivenUp, GiveUp
 from ....voting.scheme import DraftSettings, Scheme
-from . import casting, opening, release, trustee_keys  # noqa: F401 Importing a topic writes it into the book.
+from . import casting, opening, release, resumed, trustee_keys  # noqa: F401 An import writes a topic into the book.
 from .board import require_confirmed_board, verdict_rows
 from .definition import MODULUS_BYTES, BlindDefinition, ListedTrustee, Registrar, check_blind_fields, with_keys
 from .erasing import require_standing_board
@@ -23,7 +23,7 @@ from .lost_keys import missing_key_rows, require_too_few_keys
 class BlindScheme(Scheme[BlindDefinition]):
     definition = BlindDefinition
     cast_kind = "BallotCast"
-    reserving_kinds = ("CredentialIssued",)
+    reserving_kinds = ("CredentialIssued", "CastAnnounced")
     claim_kinds = ("CredentialUnused",)
     trustee_key_bytes = MODULUS_BYTES
 
@@ -40,6 +40,11 @@ class BlindScheme(Scheme[BlindDefinition]):
     def example(self, draft: DraftSettings, common: CommonDefinition) -> BlindDefinition:
         trustee, registrar = ListedTrustee("nobody", "00" * MODULUS_BYTES), Registrar(1, "11" * MODULUS_BYTES)
         return with_keys(common, draft, 1, [trustee], [registrar])
+
+    def obstacle_to_pause(self, definition: BlindDefinition) -> str:
+        if definition.organiser_key:
+            return "its voting codes sign no ballot, so a server could use lost requests for ballots of its own"
+        return "lost ballots may have been published" if definition.epochs else ""
 
     def claims_until(self, definition: BlindDefinition, closed_us: int) -> int | UnsetType:
         return UNSET if definition.claims_s is UNSET else closed_us + definition.claims_s * 1_000_000

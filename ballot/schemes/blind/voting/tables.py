@@ -73,6 +73,26 @@ class UnusedClaim(TableRow, frozen=True):
     claimed_at: int = 0
 
 
+# -- after a resumption: see `resumed.py`
+
+
+@table("signed_in_voting", Scope.RULES)
+class SignedInVoting(TableRow, frozen=True):
+    election: bytes
+    since_at: int = 0  # The first resumption.
+    voter: bytes = b""  # For whom a cast was announced last,
+    number: int = 0  # and which.
+
+
+@table("cast_announcements", Scope.RULES)
+class Announcement(TableRow, frozen=True):
+    """The number of a voter's cast. It is 0 again if her ballot did not follow, and another voter's was announced."""
+
+    eid: bytes
+    voter: bytes
+    number: int = 0
+
+
 # -- the board
 
 

@@ -45,7 +45,8 @@ class CountApproval:
     """What a trustee must see before counting. `ballots` has their number in each class. `late_voters` were added after
     the opening, and `new_codes` replaced others since. `counted_early`: the organiser did not wait for the time that
     was announced for the count. `warnings` are what an audit would object to. `key` has the fingerprints of the
-    election's key, and `sets` says among how many people the ballots hide.
+    election's key, and `sets` says among how many people the ballots hide. `is_resumed`: it went on after a restore,
+    which is safe only if it was never counted before.
     """
 
     election: bytes
@@ -61,6 +62,7 @@ class CountApproval:
     warnings: list[str]
     key: Sequence[Fingerprint] = ()
     sets: Sequence[AnonymitySet] = ()
+    is_resumed: bool = False
 
     @property
     def exposed(self) -> list[AnonymitySet]:
@@ -189,6 +191,7 @@ class MixTrustee:
             warnings=list(reader.warnings),
             key=await asyncio.to_thread(fingerprints, turns.opened.keys),
             sets=reader.anonymity_sets(),
+            is_resumed=bool(election.resumed_at),
         )
 
     async def count(self, approved: bytes, *, wait: bool = True, report: Report = lambda activity: None) -> bool:

@@ -171,11 +171,13 @@ class Visit:
         tell(_show(approval))
         if approved is None:
             await self._require_compared(key.scope, approval.key, False, remember=False)
-            await asyncio.to_thread(self._ask)
+            await asyncio.to_thread(self._ask, approval)
             self.records.save(record, approval.input)
         return await trustee.count(approval.input, wait=self.waits, report=lambda name: tell(ACTIVITIES[name]))
 
-    def _ask(self) -> None:
+    def _ask(self, approval: CountApproval) -> None:
+        if approval.is_resumed and not self.yes and click.confirm("Was it ever counted before the restore?", err=True):
+            raise SecondInput("a second count could show a vote: do not count, and tell the organiser")
         if not self.yes and click.confirm("Have you counted this election before, on another device?", err=True):
             confirm(False, "Two counts of different ballots can show a vote. Was the check code exactly the same?")
         confirm(self.yes, "Count these ballots?")
@@ -221,6 +223,8 @@ def _show(approval: CountApproval) -> str:
     if approval.closed_early:
         closes = datetime.fromtimestamp(approval.closes_us / 1e6, UTC)
         lines += [f"WARNING      it was closed early, and was to end on {closes:%Y-%m-%d %H:%M} UTC"]
+    if approval.is_resumed:
+        lines += ["WARNING      it went on after the server was restored: count only if it was never counted before"]
     if approval.counted_early:
         lines += ["WARNING      the organiser started the count before the time that was announced"]
     if approval.late_voters:

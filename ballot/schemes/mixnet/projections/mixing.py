@@ -29,7 +29,8 @@ from .work import count_ballots, make_servers_step
 _DUE = """
 select elections.*, (select max(index) from ledger_applied) as applied from elections
 where scheme = 'mixnet' and erased_at is null
-  and (status not in ('scheduled', 'open') or opened_at < (select max(recovered_at) from cluster_members))"""
+  and (status not in ('scheduled', 'open')
+       or greatest(opened_at, paused_at, resumed_at) < (select max(recovered_at) from cluster_members))"""
 
 _SHARES_ARE_COMING: LiteralString = """exists (
     select from mix_steps as step

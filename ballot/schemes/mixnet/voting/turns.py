@@ -4,6 +4,7 @@ import struct
 from dataclasses import dataclass
 
 from ....voting import tables as t
+from ....voting.election.pausing import recovered_at
 from ....voting.life_cycle import FINISHED
 from ....voting.state import Place, View
 from . import tables as own
@@ -34,9 +35,11 @@ def has_enough_shares(view: View, election: t.Election) -> bool:
 
 
 def is_interrupted(view: View, election: t.Election) -> bool:
-    """A recovery may have lost ballots or a whole count, and two counts that differ by one ballot show that vote."""
-    members = view.get(t.Members, t.IN_FORCE)
-    was_recovered = members is not None and members.recovered_at > election.opened_at
+    """A recovery may have lost ballots or a whole count, and two counts that differ by one ballot show that vote.
+
+    A paused election waits for its organiser instead, who resumes it only if it was never counted.
+    """
+    was_recovered = recovered_at(view) > max(election.opened_at, election.paused_at, election.resumed_at)
     return was_recovered and election.status not in FINISHED and not has_enough_shares(view, election)
 
 

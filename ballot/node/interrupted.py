@@ -1,8 +1,9 @@
 """Settles the elections that may have gone on after a backup, so that nobody gets two votes.
 
 A credential is a blind signature, so one that was issued after the backup stays valid, and nothing here knows of it.
-Its voter could get a second one. So such an election is cancelled, and repeated by the code that an organiser's request
-runs. The repeat stays a draft, and gets new keys when it opens.
+Its voter could get a second one. So such an election is paused, if the operator asks for that and it can go on safely.
+Otherwise it is cancelled, and repeated by the code that an organiser's request runs. The repeat stays a draft, and gets
+new keys when it opens.
 
 Nothing here sends mail or needs Redis, because a rehearsal runs it too. The node mails everybody when it starts.
 """
@@ -12,29 +13,30 @@ from contextlib import closing, suppress
 from itertools import takewhile
 
 from ..http.actions.motions import repeat_cancelled
-from ..http.actions.reissuing import reissue_as_draft
+from ..http.actions.reissuing import needs_no_repeat, reissue_as_draft
 from ..http.plumbing.problems import Refused
 from ..http.services import Services
 from ..http.signin.permissions import known_election
 from ..ledger.clock import system_time_us
-from ..node.compose import make_deps
-from ..node.config import Settings
-from ..node.operator import record
-from ..projections.db.rows import select
+from ..projections.db.rows import column, select
 from ..projections.elections import corrections
 from ..projections.elections.queries import ElectionRow
 from ..projections.mail import mail_views
 from ..projections.scheme import node_scheme
 from ..voting import commands as c
 from ..voting.election.mail import CANCELLATION
-from ..voting.life_cycle import CANCELLED, DRAFT, SCHEDULED, Status
+from ..voting.life_cycle import CANCELLED, DRAFT, OPEN, SCHEDULED, Status
 from ..voting.scheme import DEFAULT_SCHEME
+from .compose import make_deps
+from .config import Settings
+from .operator import record
 
 ID_BYTES = 16
 _ELECTIONS = "select election, scheme, status from elections order by drafted_at"
+_UNUSED_PROXIES = "select voter from proxies where election = %b and holder is not null and used_by is null"
 
 
-async def settle_elections(settings: Settings) -> list[str]:
+async def settle_elections(settings: Settings, *, pause: bool) -> list[str]:
     """Returns what became of each, for the operator. The ledger must run without its duties.
 
     Raises OperatorError or Unavailable if an election cannot be stopped.
@@ -48,15 +50,30 @@ async def settle_elections(settings: Settings) -> list[str]:
                 for election, scheme, status in await services.ask(select, _ELECTIONS)
                 if Status(status) in node_scheme(scheme or DEFAULT_SCHEME).endangered_by_restore
             ]
-            for election in endangered:
-                if command := await _stopping_command(services, election):
-                    await record(settings, command)
-            return [await _follow_up(services, election) for election in endangered]
+            obstacles = {election: await _stop(settings, services, election, pause=pause) for election in endangered}
+            return [await _follow_up(services, election, obstacles[election]) for election in endangered]
 
 
-async def _stopping_command(services: Services, election: bytes) -> c.Command | None:
-    """Returns the command that makes it a draft or cancels it, or None if it may go on."""
+async def _stop(settings: Settings, services: Services, election: bytes, *, pause: bool) -> str:
+    """Pauses the election, cancels it or makes it a draft, unless it may go on. Returns why a pause was refused."""
     row = await services.ask(known_election, election)
+    command = await _stopping_command(services, row)
+    obstacle = ""
+    if pause and row.status is OPEN and (command or row.is_paused):
+        try:
+            await services.record(c.PauseElection(election, await services.ask(column, _UNUSED_PROXIES, (election,))))
+        except Refused as refused:
+            obstacle = f" It could not be paused: {refused.detail}."
+        else:
+            return ""
+    if command:
+        await record(settings, command)
+    return obstacle
+
+
+async def _stopping_command(services: Services, row: ElectionRow) -> c.Command | None:
+    """Returns the command that makes it a draft or cancels it, or None if it may go on."""
+    election = row.election
     draft = row.with_dates(await services.ask(services.draft, row))
     is_ahead = row.status is SCHEDULED and system_time_us() < draft.opens_us
     if is_ahead and not draft.way and not await _needs_repeat(services, election):
@@ -73,19 +90,24 @@ async def _needs_repeat(services: Services, election: bytes) -> bool:
     return any(row.kind in ("withdrawn", "statement", "deadline_moved") for row in since_opening)
 
 
-async def _follow_up(services: Services, election: bytes) -> str:
+async def _follow_up(services: Services, election: bytes, obstacle: str) -> str:
     """Repeats it and orders the voters' mail, if it was cancelled. Says how it stands."""
     row = await services.ask(known_election, election)
     title = (await services.ask(services.draft, row)).title
     if row.status is DRAFT:
         return f'"{title}" had not begun, and is a draft again: ITS ORGANISER MUST OPEN IT AGAIN.'
+    if row.status is OPEN and row.is_paused:
+        return (
+            f'"{title}" is paused, and keeps the ballots in the backup ({row.cast_count}). ITS ORGANISER MUST DECIDE '
+            "in the console whether it goes on. Its committee is mailed when the server starts."
+        )
     if row.status is not CANCELLED:
         advice = "TELL ITS COMMITTEE to redo any later withdrawal or other correction."
         return f'"{title}" goes on: nobody can have voted in it after the backup. {advice}'
     reason = "it may have been counted" if row.closed_at else "people may have voted"
     about_mail = await _order_mail(services, row)
     about_repeat = await _repeat(services, row)
-    return f'"{title}" is cancelled, because {reason} after the backup. {about_repeat} {about_mail}'
+    return f'"{title}" is cancelled, because {reason} after the backup.{obstacle} {about_repeat} {about_mail}'
 
 
 async def _order_mail(services: Services, row: ElectionRow) -> str:
@@ -103,7 +125,7 @@ async def _repeat(services: Services, row: ElectionRow) -> str:
         else:
             await reissue_as_draft(services, row)
     except Exception as error:  # The election is safe, and no fault in its repeat may keep the whole server down.
-        if isinstance(error, Refused) and error.grounds.get("cause") in ("round_settled", "round_not_due"):
+        if needs_no_repeat(error):
             return (
                 "IT NEEDS NO REPEAT, as after a withdrawal: its organiser must read the earlier round's result again."
             )
