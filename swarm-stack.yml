@@ -348,7 +348,7 @@ volumes:
 configs:
   postgres_sh: {name: "ballot_postgres_sh_${SUM_POSTGRES:-de6c387b64aa}", file: ./deploy/postgres.sh}
   redis_sh: {name: "ballot_redis_sh_${SUM_REDIS:-68859153a41a}", file: ./deploy/redis.sh}
-  haproxy_cfg: {name: "ballot_haproxy_cfg_${SUM_HAPROXY:-f1bcb9d1dc85}", file: ./deploy/haproxy.cfg}
+  haproxy_cfg: {name: "ballot_haproxy_cfg_${SUM_HAPROXY:-201c0c910650}", file: ./deploy/haproxy.cfg}
 
 secrets:
   genesis: {name: "ballot_genesis", file: "${BALLOT_KEYS:-./keys}/genesis"}

@@ -3,6 +3,7 @@
 import asyncio
 import http.client
 import json
+import re
 import shutil
 import subprocess
 import threading
@@ -57,17 +58,22 @@ def gateway(gateway_log: Path) -> Iterator[int]:
 
 
 @contextmanager
-def running_gateway(config: str, gateway_log: Path, handler: type[Node] = Node) -> Iterator[int]:
+def running_node(handler: type[Node]) -> Iterator[int]:
     node = ThreadingHTTPServer(("127.0.0.1", 0), handler)
-    port = free_port()
     threading.Thread(target=node.serve_forever, daemon=True).start()
-    config = config.replace("\ndefaults\n", "\ndefaults\n    http-send-name-header Node\n")
     try:
-        with running_haproxy(on_one_machine(config, port, [node.server_port]), gateway_log):
-            wait_for(port)
-            yield port
+        yield node.server_port
     finally:
         node.shutdown()
+
+
+@contextmanager
+def running_gateway(config: str, gateway_log: Path, handler: type[Node] = Node) -> Iterator[int]:
+    port = free_port()
+    config = config.replace("\ndefaults\n", "\ndefaults\n    http-send-name-header Node\n")
+    with running_node(handler) as node_port, running_haproxy(on_one_machine(config, port, [node_port]), gateway_log):
+        wait_for(port)
+        yield port
 
 
 def wait_for(port: int) -> None:
@@ -190,6 +196,49 @@ async def test_busy_nodes_stay_in_service(tmp_path: Path) -> None:
     with running_gateway(CONFIG, tmp_path / "haproxy.log", BusyNode) as port:
         await until(lambda: len(checks) >= 6)
         assert ask(port, "/api/nodes")[0] == 200
+
+
+@pytest.mark.cluster
+async def test_pages_are_served_when_all_nodes_are_slower_than_a_hanging_one_may_be(tmp_path: Path) -> None:
+    is_busy = threading.Event()
+
+    class BusyNode(Node):
+        def send_response(self, code: int, message: str | None = None) -> None:
+            if is_busy.is_set():
+                threading.Event().wait(6 if self.path == "/large" else 1.5)
+            super().send_response(code)
+
+    log = tmp_path / "haproxy.log"
+    with running_gateway(CONFIG, log, BusyNode) as port:
+        is_busy.set()
+        await until(lambda: "backend 'pages' has no server available" in log.read_text())
+        status, headers = ask(port, "/large")
+        assert (status, headers["node"]) == (200, "ledger1")
+        assert not re.search(r"Server (nodes|busy_pages)/\w+ is DOWN", log.read_text())
+
+
+@pytest.mark.cluster
+async def test_pages_pass_a_hanging_node_before_the_patient_check_gives_it_up(tmp_path: Path) -> None:
+    is_running = threading.Event()
+    is_running.set()
+
+    class HangingNode(Node):
+        def handle(self) -> None:
+            is_running.wait(PATIENCE_S)
+            with suppress(ConnectionError):
+                super().handle()
+
+    log = tmp_path / "haproxy.log"
+    with (
+        running_node(HangingNode) as first_port,
+        running_gateway(CONFIG.replace("ledger1:8000", f"127.0.0.1:{first_port}"), log) as port,
+    ):
+        await until(lambda: ask(port, "/vote/")[1]["node"] == "ledger1")
+        is_running.clear()
+        assert [ask(port, "/vote/")[1].get("node") for _ in range(10)] == ["ledger2"] * 10
+        assert re.findall(r"Server (\S+) is DOWN", log.read_text()) == ["pages/ledger1"]
+        is_running.set()
+        await until(lambda: ask(port, "/vote/")[1]["node"] == "ledger1")
 
 
 @pytest.mark.cluster
