@@ -25,6 +25,7 @@ from ..client.files import sync_folder
 from ..keys.make import GENESIS_FILE, load_genesis
 from ..ledger.store.maintenance import MAINTENANCE_LOCK, RETRY_S
 from ..voting.scheme import schemes
+from .checks import DAMAGE_REMEDY
 from .config import Belongings, HostConfig, HostError, HostFolder, replace_file
 from .dumps import dump_command, private_file
 from .health import NO_ANSWER, ledger_status
@@ -42,9 +43,7 @@ select progress.* from (select null::text as scheme) as missing, lateral (
            coalesce(array_agg(encode(election, 'hex')) filter (
                where (cast_count > 0 or scheme = any(%s)) and erased_at is null), '{}')
     from elections) as progress"""
-_POSITION = """
-select max(index), (select header from ledger_entry where kind = 'ClusterRecovered' order by index desc limit 1)
-from ledger_entry"""
+_LAST_RECOVERY = "select header from ledger_entry where kind = 'ClusterRecovered' order by index desc limit 1"
 
 
 class BackupHead(msgspec.Struct, frozen=True):
@@ -77,6 +76,12 @@ def progress_of(connection: psycopg.Connection[Any]) -> ElectionSteps:
     return ElectionSteps(*row)
 
 
+def history_of(connection: psycopg.Connection[Any]) -> str:
+    """Returns a name for the log since its last restore, or "" if it has had none."""
+    recovery = connection.execute(_LAST_RECOVERY).fetchone()
+    return sha256(recovery[0]).hexdigest()[:16] if recovery else ""
+
+
 def server_time(folder: HostFolder, config: HostConfig) -> datetime:
     """The time without a jump that the node has not followed. People take the latest date for the newest backup."""
     jump_us = 0
@@ -101,8 +106,11 @@ def own_records(folder: HostFolder, config: HostConfig) -> list[BackupRecord]:
     return records_in(usable_folder(folder, config), server_id(folder, config))
 
 
-def make_backup(folder: HostFolder, config: HostConfig, dsn: str, programs: Path) -> Path:
-    """Makes one while the node goes on, and deletes outdated ones. Raises HostError, OSError, psycopg.Error."""
+def make_backup(folder: HostFolder, config: HostConfig, dsn: str, programs: Path, *, interim: bool = False) -> Path:
+    """Makes one while the node goes on, and deletes outdated ones. Raises HostError, OSError, psycopg.Error.
+
+    It refuses to make an interim backup of a damaged log, because nothing would delete it.
+    """
     backups = usable_folder(folder, config)
     backups.mkdir(mode=0o700, exist_ok=True)
     server = server_id(folder, config)
@@ -112,7 +120,10 @@ def make_backup(folder: HostFolder, config: HostConfig, dsn: str, programs: Path
         connection.isolation_level = psycopg.IsolationLevel.REPEATABLE_READ
         at = server_time(folder, config)
         [(snapshot,)] = connection.execute("select pg_export_snapshot()")
-        [(index, recovery)] = connection.execute(_POSITION)
+        [(index,)] = connection.execute("select max(index) from ledger_entry")
+        damage = find_damage(folder, dsn, snapshot)
+        if damage and interim:
+            raise HostError(f"the log is damaged, because {damage}. {DAMAGE_REMEDY}")
         progress, earlier = progress_of(connection), read_records(backups)
         postgres = connection.info.server_version // 10_000
         head = BackupHead(__version__, at, postgres, Belongings.of(config, folder.keys))
@@ -127,17 +138,19 @@ def make_backup(folder: HostFolder, config: HostConfig, dsn: str, programs: Path
                 index=index or 0,
                 serial=1 + max((record.serial for record in earlier), default=0),
                 server=server,
-                history=sha256(recovery).hexdigest()[:16] if recovery else "",
+                history=history_of(connection),
                 sha256=hash_of(draft),
                 key=config.backup_key,
-                damage=find_damage(folder, dsn, snapshot),
+                damage=damage,
+                interim=interim,
             )
             replace_file(backups / record.record_name, msgspec.json.encode(record))
             draft.rename(file)
         finally:
             draft.unlink(missing_ok=True)
         sync_folder(backups)
-        for old in outdated(earlier, record):
+        broken = {old.name for old in earlier} - {whole.name for whole in records_in(backups)}
+        for old in outdated(earlier, record, broken):
             (backups / old.name).unlink(missing_ok=True)
             (backups / old.record_name).unlink()
     return file

@@ -24,7 +24,7 @@ from ..mail.smtp import BadSmtpUrl, SmtpMailer, own_name, smtp_mailer
 from ..mail.transport import MailDown
 from ..node.clock import trouble
 from .config import HostConfig, HostError, HostFolder, is_container
-from .retention import EVERY, BackupRecord, is_from_the_future
+from .retention import EVERY, BackupRecord, is_from_the_future, newest_usual
 
 PATIENCE_S = 10.0
 DNS_PORT = 53
@@ -62,6 +62,10 @@ LEAST_VALID = timedelta(days=7)
 LAST_PART = 0.2
 """Caddy renews a certificate when a third of its life is left. Some authorities give only six days."""
 BACKUP_LATE = EVERY + timedelta(hours=2)
+DAMAGE_REMEDY = (
+    "On a single server, restore an earlier backup. With three hosts, run `ballot host resync`, and then "
+    "`ballot host backup`"
+)
 TIME_ERROR, TIMEX_BYTES = 5, 256
 """What adjtimex(2) answers if nothing sets the clock, and more than its argument has."""
 
@@ -347,8 +351,7 @@ def backup_log(records: list[BackupRecord]) -> None:
     if records and records[-1].damage:
         raise HostError(
             f"the newest backup has a damaged log, because {records[-1].damage}. No backup is deleted while that "
-            "lasts. On a single server, restore an earlier one. With three hosts, run `ballot host resync`, and then "
-            "`ballot host backup`"
+            f"lasts. {DAMAGE_REMEDY}"
         )
 
 
@@ -361,4 +364,6 @@ def backup(records: list[BackupRecord], now: datetime) -> str:
         raise HostError(f"{said}, which is still to come: see that the clock is right, and run `ballot host backup`")
     if now - records[-1].at > BACKUP_LATE:
         raise HostError(f"{said}: run `ballot host backup`, which says what hinders a newer one")
+    if (usual := newest_usual(records)) is None or now - usual.at > BACKUP_LATE:
+        raise HostError(f"{said}, but the daily one is overdue: run `ballot host backup`, which says what hinders it")
     return said

@@ -72,6 +72,12 @@ SETTINGS = (
     click.option("--oidc-max-age", metavar="SECONDS", type=click.IntRange(0), help="How old a login there may be."),
     click.option("--backups", type=click.Path(file_okay=False), help="Another folder for the backups."),
     click.option(
+        "--backup-every",
+        metavar="MINUTES",
+        type=click.IntRange(0, 24 * 60),
+        help="How often to back up while people vote, if not every 10 minutes. 0 turns that off.",
+    ),
+    click.option(
         "--copy-to", metavar="REMOTE:FOLDER", help="Copy each backup there, to a remote of `rclone config`. '' ends it."
     ),
     click.option("--backup-key", metavar="age1...|new", help="A public age key of your own for backups, or a new key."),
@@ -374,8 +380,9 @@ def clock(folder: HostFolder, accept: bool) -> None:
 def backup(folder: HostFolder, file: BinaryIO | None) -> None:
     """Make a backup now, while voting goes on, and print where it is.
 
-    The server makes one by itself every day, and when an election opens, closes or is counted. --check asks for the
-    backup key, and restores into a temporary folder: it works on any machine, and does not touch the server.
+    The server makes one by itself every day, when an election opens, closes or is counted, and every few minutes while
+    people vote. --check asks for the backup key, and restores into a temporary folder: it works on any machine, and
+    does not touch the server.
     """
     import psycopg
 

@@ -46,6 +46,7 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
     admin: str
     backup_key: str = ""
     backups: str = ""
+    backup_every: int = 10
     copy_to: str = ""
     behind_proxy: int = 0
     proxy_address: str = ""
@@ -115,6 +116,11 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
     def address_for_proxy(self) -> str:
         """Where the node listens for the operator's own proxy."""
         return self.proxy_address or HOST
+
+    @property
+    def backup_every_s(self) -> int:
+        """The time between interim backups, or 0 if there are none."""
+        return 60 * self.backup_every
 
     @property
     def redis_port(self) -> int:

@@ -14,11 +14,12 @@ import psycopg
 from ..http.views.host import read_status
 from ..local.embedded import EmbeddedPostgres
 from ..local.programs import EmbeddedError, redis_program
-from . import caddy, checks, health, mail_account, offsite, public_site, single_sign_on
+from . import caddy, checks, health, interim, mail_account, offsite, public_site, single_sign_on
 from .admins import holders_of
 from .backup import checked_hash, own_records, server_time
 from .config import HostConfig, HostError, HostFolder
 from .peers import check_hosts
+from .retention import BackupRecord, newest_usual
 from .servers import is_running, node_settings
 from .upgrade import is_upgrading
 
@@ -105,14 +106,31 @@ def _clock(folder: HostFolder, config: HostConfig) -> str:
     return checks.time_server()
 
 
+def _newest_of_each_kind(records: list[BackupRecord]) -> list[BackupRecord]:
+    """Selects the newest usual backup, and the newest interim one if that is later."""
+    return [record for record in records if record in (newest_usual(records), records[-1])]
+
+
 def _backup(folder: HostFolder, config: HostConfig, now: datetime) -> str:
     checks.backup_folder(folder, config)
     found = checks.backup(records := own_records(folder, config), now)
-    checked_hash(folder, config, records[-1])
+    for record in _newest_of_each_kind(records):
+        checked_hash(folder, config, record)
     if records[-1].needs_another_key(config.backup_key):
         raise HostError("no backup opens with the new key yet: run `ballot host backup`")
     _repeat_problems(folder, "backup")
     return found
+
+
+def _interim(folder: HostFolder, config: HostConfig) -> str:
+    if config.backup_every <= 0:
+        return "interim backups are turned off: `ballot host install --backup-every 10` turns them on"
+    if (records := own_records(folder, config)) and (obstacle := interim.obstacle(folder, config, records[-1])):
+        raise checks.Advice(f"no interim backups are made, because {obstacle}")
+    schedule = f"an interim backup is due every {config.backup_every} min while people vote"
+    if not offsite.takes_interim(folder, config):
+        raise checks.Advice(f"{schedule}, but it is not copied, because {config.copy_to} may keep deleted files")
+    return schedule
 
 
 def _copy(folder: HostFolder, config: HostConfig, now: datetime) -> str:
@@ -120,14 +138,16 @@ def _copy(folder: HostFolder, config: HostConfig, now: datetime) -> str:
         raise checks.Advice("no backup leaves this machine: use `ballot host install --copy-to`")
     there = offsite.copies(folder, config)
     copied = [record for record in own_records(folder, config) if there.get(record.name) == record.size]
-    if not copied or now - copied[-1].at > checks.BACKUP_LATE:
-        raise HostError(f"{config.copy_to} has no recent backup: run `ballot host backup`, which says what hinders it")
+    if (usual := newest_usual(copied)) is None or now - usual.at > checks.BACKUP_LATE:
+        lack = "lacks the daily backup" if copied and copied[-1].interim else "has no recent backup"
+        raise HostError(f"{config.copy_to} {lack}: run `ballot host backup`, which says what hinders it")
     _repeat_problems(folder, "copy")
     if copied[-1].needs_another_key(config.backup_key):
         raise HostError(f"no backup in {config.copy_to} opens with the new key yet: run `ballot host backup`")
-    if not offsite.is_intact(folder, config, copied[-1]):
-        offsite.copy_newest(folder, config)
-        raise checks.Advice(f"{copied[-1].name} was damaged in {config.copy_to}, which has a good copy now: check it")
+    for record in _newest_of_each_kind(copied):
+        if not offsite.is_intact(folder, config, record):
+            offsite.copy_newest(folder, config, interim=record.interim)
+            raise checks.Advice(f"{record.name} was damaged in {config.copy_to}, which has a good copy now: check it")
     return f"{config.copy_to} has the backup of {copied[-1].at:%Y-%m-%d %H:%M} UTC, and its hash is right"
 
 
@@ -150,6 +170,7 @@ def examine(folder: HostFolder, *, test_mail: bool = False) -> Iterator[tuple[st
         "DKIM": lambda: checks.dkim(config),
         "DMARC": lambda: checks.dmarc(config),
         "backup": lambda: _backup(folder, config, now),
+        "interim": lambda: _interim(folder, config),
         "copy": lambda: _copy(folder, config, now),
     }
     if config.oidc_issuer:

@@ -140,11 +140,19 @@ def is_intact(folder: HostFolder, config: HostConfig, record: BackupRecord) -> b
     return _rclone(folder.rclone_config, *words, may_be_missing=True).split()[:1] == [expected]
 
 
-def copy_newest(folder: HostFolder, config: HostConfig) -> BackupRecord:
-    """Also replaces a damaged copy of it. Returns its record. Raises HostError, OSError."""
+def takes_interim(folder: HostFolder, config: HostConfig) -> bool:
+    """Says whether the remote gets interim backups. A trash would collect them by the hundred."""
+    return not trash_warning(folder, config)
+
+
+def copy_newest(folder: HostFolder, config: HostConfig, *, interim: bool = False) -> BackupRecord:
+    """Copies the newest usual backup, or with `interim` the newest of all, and returns its record.
+
+    It also replaces a damaged copy of that backup. Raises HostError, OSError.
+    """
     backups, settings, place = usable_folder(folder, config), folder.rclone_config, config.copy_to
     with exclusively(folder, "copy"), tempfile.TemporaryDirectory() as fetched:
-        if not (records := own_records(folder, config)):
+        if not (records := [record for record in own_records(folder, config) if interim or not record.interim]):
             raise HostError(f"{backups} has no backup to copy: run `ballot host backup`")
         newest = records[-1]
         checked_hash(folder, config, newest)  # A damaged backup must not replace a good copy.
@@ -157,7 +165,9 @@ def copy_newest(folder: HostFolder, config: HostConfig) -> BackupRecord:
                 raise HostError(f"{newest.name} did not arrive whole in {place}: see that there is room")
         there = copies(folder, config)
         _rclone(settings, "copy", "--max-depth=1", "--include=/ballot-*.json", place, fetched)
-        old = outdated(read_records(Path(fetched)), newest)
+        remote_records = read_records(Path(fetched))
+        broken = {record.name for record in remote_records if there.get(record.name) != record.size}
+        old = outdated(remote_records, newest, broken)
         for names in ([record.name for record in old if record.name in there], [record.record_name for record in old]):
             if names:
                 _rclone(settings, "delete", "--files-from-raw=-", place, given="\n".join(names))

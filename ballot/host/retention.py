@@ -1,6 +1,6 @@
 """Which backups there are, when another is due, and which are deleted. None is deleted for its age: clocks go wrong."""
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from contextlib import suppress
 from datetime import datetime, timedelta
 from itertools import groupby
@@ -14,6 +14,8 @@ DAYS_KEPT = 30
 """The first backup of a day is kept until so many later days have one."""
 NEWEST_KEPT = 5
 """The others, which follow the steps of elections, are kept while they are among so many newest."""
+INTERIM_KEPT = 2
+"""So many interim backups are kept besides all those, until a usual backup follows them."""
 CLOCK_TOLERANCE = timedelta(minutes=5)
 DAYS_TO_RECONSIDER = 7
 """A restore may have begun from the wrong backup. For so long, and so many backups, it deletes none from before."""
@@ -36,6 +38,7 @@ class BackupRecord(msgspec.Struct, frozen=True):
     share a folder, and `history` changes with each restore. Records of version 0.2.0 have none of these four.
     `sha256` is the file's hash, and `key` the public key that it is encrypted to. Records of 0.3.0 lack both.
     `damage` says what was wrong with the server's log, and so is wrong with the backup's.
+    An `interim` backup is one of the frequent ones during an election. Versions up to 0.8.0 take it for a usual one.
     """
 
     name: str
@@ -50,6 +53,7 @@ class BackupRecord(msgspec.Struct, frozen=True):
     sha256: str = ""
     key: str = ""
     damage: str = ""
+    interim: bool = False
 
     @property
     def record_name(self) -> str:
@@ -85,6 +89,11 @@ def records_in(backups: Path, server: str | None = None) -> list[BackupRecord]:
     return _in_order(found, max(found, key=lambda record: record.serial)) if found else []
 
 
+def newest_usual(records: list[BackupRecord]) -> BackupRecord | None:
+    """Returns the last of these that is not an interim backup."""
+    return next((record for record in reversed(records) if not record.interim), None)
+
+
 def newest_beside(file: Path) -> BackupRecord | None:
     """The backup to restore, among those that the same server left in the folder of `file`.
 
@@ -108,28 +117,47 @@ def is_from_the_future(record: BackupRecord, now: datetime) -> bool:
 
 
 def is_due(records: list[BackupRecord], progress: ElectionSteps, now: datetime, key: str = "") -> bool:
-    """Every day, whenever an election has taken a step, when the clock was set back, and when the `key` is new."""
-    if not records or (key and records[-1].key != key):
+    """Says whether a usual backup is due: daily, after a step of an election, a new `key`, or a clock set back."""
+    usual = newest_usual(records)
+    if usual is None or (key and usual.key != key):
         return True
-    newest = records[-1]
-    return now - newest.at >= EVERY or newest.steps != progress.steps or is_from_the_future(newest, now)
+    is_clock_set_back = is_from_the_future(usual, now) or is_from_the_future(records[-1], now)
+    return now - usual.at >= EVERY or usual.steps != progress.steps or is_clock_set_back
 
 
-def outdated(records: Iterable[BackupRecord], newest: BackupRecord) -> list[BackupRecord]:
+def outdated(records: Iterable[BackupRecord], newest: BackupRecord, broken: Container[str] = ()) -> list[BackupRecord]:
     """Backups that could link votes to voters where `newest` cannot, and those that are too many.
 
     The file of `newest` is known to be whole, and it is never among them. Nor are those of another server. If its log
-    is damaged, it replaces none.
+    is damaged, it replaces none. An interim backup replaces only interim ones, and first those whose names are in
+    `broken`, because their files are missing or cut short.
     """
     if newest.damage:
         return []
     others = (record for record in records if record.name != newest.name and record.is_of(newest.server))
     ours = _in_order(others, newest)
     since_restore = [record for record in ours if record.is_continued_by(newest)]
-    if len(since_restore) < DAYS_TO_RECONSIDER or newest.at - since_restore[0].at < DAYS_TO_RECONSIDER * EVERY:
+    if newest.interim:
+        interim = _interim_before(since_restore, newest)
+        kept = [*(record for record in interim if record.name not in broken), newest][-INTERIM_KEPT:]
+        return [record for record in interim if record not in kept]
+    if _may_reconsider(since_restore, newest):
         ours = since_restore
-    linking = [record for record in ours if set(record.linkable) - set(newest.linkable)]
-    return linking + _surplus([record for record in (*ours, newest) if record not in linking])
+    usual = [record for record in ours if not record.interim]
+    linking = [record for record in usual if set(record.linkable) - set(newest.linkable)]
+    surplus = _surplus([record for record in (*usual, newest) if record not in linking])
+    return linking + surplus + _interim_before(ours, newest)
+
+
+def _may_reconsider(since_restore: list[BackupRecord], newest: BackupRecord) -> bool:
+    usual = [record for record in since_restore if not record.interim]
+    return len(usual) < DAYS_TO_RECONSIDER or newest.at - usual[0].at < DAYS_TO_RECONSIDER * EVERY
+
+
+def _interim_before(records: list[BackupRecord], newest: BackupRecord) -> list[BackupRecord]:
+    """Selects the interim backups that precede `newest`. A remote may have later ones, when a copy is repeated."""
+    interim = (record for record in records if record.interim)
+    return [record for record in interim if record.index <= newest.index or not record.is_continued_by(newest)]
 
 
 def _surplus(records: list[BackupRecord]) -> list[BackupRecord]:

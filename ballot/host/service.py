@@ -256,10 +256,15 @@ def _has(status: HostView, what: str) -> bool:
     return any(problem.what == what for problem in status.problems)
 
 
+def _awaits_copy(status: HostView) -> bool:
+    """The newest usual backup is enough, because some remotes get no interim ones."""
+    return bool(status.copy_to) and status.copy_at not in (status.backup_at, status.usual_backup_at or status.backup_at)
+
+
 def _after_first_copy(folder: HostFolder, status: HostView) -> HostView:
     """The service has other rights than root, so only its own attempt shows that copying works."""
     deadline = time.monotonic() + COPY_S
-    while status.copy_to and status.copy_at != status.backup_at and time.monotonic() < deadline:
+    while _awaits_copy(status) and time.monotonic() < deadline:
         if _has(status, "copy"):
             break
         time.sleep(POLL_S)

@@ -285,6 +285,8 @@ def set_up(folder: HostFolder, options: dict[str, Any], *, new_password: bool = 
     ):
         if warning:
             say(f"Warning: {warning}.")
+    if config.backup_every and not offsite.takes_interim(folder, config):
+        say("So the backups that are made every few minutes while people vote stay on this machine.")
     return config
 
 

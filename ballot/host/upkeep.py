@@ -28,8 +28,9 @@ from . import backup, caddy, checks, health, mail_account, offsite, public_site
 from .admins import holders_of
 from .alarms import Alarms, send
 from .config import HostConfig, HostError, HostFolder, replace_file
+from .interim import InterimBackups, Pace
 from .peers import check_hosts
-from .retention import BackupRecord, is_due, records_in
+from .retention import BackupRecord, is_due, newest_usual, records_in
 from .servers import HostServers
 from .upgrade import is_upgrading
 
@@ -104,7 +105,10 @@ class Backups:
         self._folder, self._config, self._servers, self._findings, self._say = folder, config, servers, findings, say
         self.records: list[BackupRecord] = []
         self.copied: BackupRecord | None = None
+        self._usual_copied: BackupRecord | None = None
         self._last_tried: BackupRecord | None = None
+        self._interim = InterimBackups(folder, config)
+        self._copying_pace = Pace()
         self._checked_at = math.inf  # A host that waits to be added to a cluster makes none yet.
 
     def make(self) -> None:
@@ -114,7 +118,8 @@ class Backups:
             self.records = backup.own_records(folder, config)
             with psycopg.connect(postgres.dsn, connect_timeout=health.TIMEOUT_S) as connection:
                 progress = backup.progress_of(connection)
-            is_needed = is_due(self.records, progress, backup.server_time(folder, config), config.backup_key)
+            now = backup.server_time(folder, config)
+            is_needed = is_due(self.records, progress, now, config.backup_key)
         except psycopg.OperationalError:
             return  # PostgreSQL is being started again.
         except Exception as error:
@@ -129,8 +134,18 @@ class Backups:
             if is_needed or (is_elsewhere and records_in(folder.own_backups, backup.server_id(folder, config))):
                 self._say(f"backup: {backup.make_backup(folder, config, postgres.dsn, postgres.programs)}")
                 self.records = backup.own_records(folder, config)
+            else:
+                self._make_interim(now)
             checks.backup_log(self.records)
             checks.backup_folder(folder, config)
+
+    def _make_interim(self, now: datetime) -> None:
+        """Makes an interim backup if one is due. Raises the error of the last attempt, so that its alarm lasts."""
+        if file := self._interim.make_if_due(self._servers.postgres, self.records[-1], now):
+            self._say(f"interim backup: {file}")
+            self.records = backup.own_records(self._folder, self._config)
+        if self._interim.failure:
+            raise self._interim.failure.with_traceback(None)
 
     def check_for_stall(self) -> None:
         """For another thread than that of `make`."""
@@ -142,14 +157,31 @@ class Backups:
             )
 
     def copy(self) -> None:
-        """After a failure it waits, but not with a new backup, which the operator may have made to try again."""
-        newest = records[-1] if (records := self.records) else None
+        """Copies the newest usual backup, and only once that has arrived, the interim backups that follow it."""
+        records = self.records
+        usual = newest_usual(records)
         if not self._config.copy_to:
             self._findings.note("copy", "")
-        elif newest not in (None, self.copied) and (newest != self._last_tried or self._findings.is_time_for("copy")):
-            self._last_tried = newest
+        elif usual is None:
+            return
+        elif usual != self._usual_copied:
+            self._copy_usual(usual)
+        elif records[-1] != self.copied and self._may_try(records[-1]) and self._copying_pace.is_ready():
+            self._last_tried = records[-1]
+            with self._findings.minding("copy", COPY_AGAIN_S, BACKUP_REMEDY), self._copying_pace.working():
+                if offsite.takes_interim(self._folder, self._config):
+                    self.copied = offsite.copy_newest(self._folder, self._config, interim=True)
+
+    def _copy_usual(self, usual: BackupRecord) -> None:
+        if self._may_try(usual):
+            self._last_tried = usual
             with self._findings.minding("copy", COPY_AGAIN_S, BACKUP_REMEDY):
-                self.copied = offsite.copy_newest(self._folder, self._config)
+                self.copied = self._usual_copied = offsite.copy_newest(self._folder, self._config)
+                self._copying_pace = Pace()
+
+    def _may_try(self, record: BackupRecord) -> bool:
+        """After a failure it waits, but not with a new backup, which the operator may have made to try again."""
+        return record != self._last_tried or self._findings.is_time_for("copy")
 
 
 class Upkeep:
@@ -309,6 +341,7 @@ class Upkeep:
 
     def _view(self, is_ready: bool) -> HostView:
         records, copied, usage = self.backups.records, self.backups.copied, shutil.disk_usage(self._folder.path)
+        usual = newest_usual(records)
         return HostView(
             at=datetime.now(UTC),
             ready=is_ready,
@@ -322,6 +355,7 @@ class Upkeep:
             copy_to=self._config.copy_to,
             copy_at=copied.at if copied else None,
             metrics_closed=self._are_metrics_closed,
+            usual_backup_at=usual.at if usual else None,
         )
 
 

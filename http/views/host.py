@@ -42,6 +42,9 @@ class HostView(msgspec.Struct, frozen=True):
     metrics_closed: Annotated[
         bool, doc("The host has not yet seen that the operator's proxy hides the metrics, so nobody gets them.")
     ] = False
+    usual_backup_at: Annotated[
+        datetime | None, doc("The time of the newest backup that is not one of the interim ones during an election.")
+    ] = None
 
 
 def read_status(file: Path) -> HostView | None:

@@ -22,7 +22,7 @@ from ballot.local.embedded import EmbeddedPostgres
 from tests.support.hosting import NAME, SENDER, store_backup
 
 NOW = datetime.now(UTC) - timedelta(hours=12)
-CONFIG = HostConfig(name=NAME, smtp="", sender=SENDER, admin="", behind_proxy=8000, copy_to="away:")
+CONFIG = HostConfig(name=NAME, smtp="", sender=SENDER, admin="", behind_proxy=8000, backup_every=0, copy_to="away:")
 
 
 def made(hour, server="us", **more):

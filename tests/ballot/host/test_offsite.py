@@ -3,7 +3,7 @@
 import re
 import socket
 import subprocess
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 from pathlib import Path
 
@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from msgspec.structs import replace
 
-from ballot.host import backup, doctor, offsite
+from ballot.host import backup, doctor, interim, offsite, upkeep
 from ballot.host.checks import Advice
 from ballot.host.config import HostConfig, HostError, HostFolder
 from ballot.host.remotes import storage_of
@@ -90,6 +90,65 @@ def test_the_doctor_replaces_a_damaged_copy_but_never_with_a_damaged_backup(fold
     with pytest.raises(HostError, match="is damaged: check that disk"):
         offsite.copy_newest(folder, CONFIG)
     assert copy.read_bytes() == bytes(10)
+
+
+def made_interim(index: int) -> BackupRecord:
+    return replace(made(index, "board"), interim=True)
+
+
+def copy_all(folder: HostFolder, *records: BackupRecord) -> upkeep.Backups:
+    """Stores these backups, and lets a server that has just started copy for as long as it wants to."""
+    findings = upkeep.CheckResults(print)
+    backups = upkeep.Backups(folder, CONFIG, None, findings, print)
+    for record in records:
+        store_backup(folder.own_backups, record)
+    backups.records = records_in(folder.own_backups)
+    for _ in range(3):
+        backups.copy()
+    assert findings.all() == {"copy": ""}
+    return backups
+
+
+def test_an_interim_backup_never_takes_the_place_of_the_usual_copy(folder, tmp_path):
+    away = tmp_path / "away" / "our backups"
+    copy_all(folder, made(1), made_interim(2))
+    store_backup(away, made_interim(3)).unlink()  # A crash came between the record and the file.
+    assert copy_all(folder, made_interim(4)).copied == made_interim(4)
+    assert records_in(away) == [made(1), made_interim(2), made_interim(4)] and len(list(away.iterdir())) == 6
+    copy_all(folder, made(5, "board"), made_interim(6))
+    assert records_in(away) == [made(1), made(5, "board"), made_interim(6)] and len(list(away.iterdir())) == 6
+
+
+def test_interim_copies_keep_their_pace_but_a_usual_one_does_not_wait(folder, tmp_path, monkeypatch):
+    monkeypatch.setattr(interim, "SHORTEST_PAUSE_S", 3600)
+    backups = copy_all(folder, made(1), made_interim(2))
+    for record, copied in ((made_interim(3), made_interim(2)), (made(4), made(4)), (made_interim(5), made_interim(5))):
+        store_backup(folder.own_backups, record)
+        backups.records.append(record)
+        backups.copy()
+        assert backups.copied == copied
+
+
+def test_a_remote_with_a_trash_gets_only_the_usual_backups(folder, tmp_path, monkeypatch):
+    monkeypatch.setattr("ballot.host.remotes.DELETE_FOR_GOOD", ())
+    assert copy_all(folder, made(1), made_interim(2)).copied == made(1)
+    assert records_in(tmp_path / "away" / "our backups") == [made(1)]
+    assert "its hash is right" in doctor._copy(folder, CONFIG, made(1).at)
+    with pytest.raises(Advice, match="it is not copied"):
+        doctor._interim(folder, CONFIG)
+
+
+def test_the_doctor_checks_the_usual_copy_behind_an_interim_one(folder, tmp_path):
+    away = tmp_path / "away" / "our backups"
+    newest = replace(made_interim(2), at=made(1).at + timedelta(days=2))
+    copy_all(folder, made(1), newest)
+    with pytest.raises(HostError, match="lacks the daily backup"):
+        doctor._copy(folder, CONFIG, newest.at)
+    for record in (made(1), newest):
+        (away / record.name).write_bytes(b"0123456789")
+        with pytest.raises(Advice, match=f"{record.name} was damaged"):
+            doctor._copy(folder, CONFIG, made(1).at)
+    assert f"of {newest.at:%Y-%m-%d}" in doctor._copy(folder, CONFIG, made(1).at)
 
 
 def test_the_service_may_write_to_the_folder_of_a_local_remote(folder, tmp_path):

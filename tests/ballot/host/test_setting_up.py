@@ -16,7 +16,7 @@ from msgspec.structs import replace
 
 from ballot.cli import main
 from ballot.host import backup, caddy, checks, doctor, mail_account
-from ballot.host.config import HostConfig, HostError, HostFolder
+from ballot.host.config import PID_FILE, HostConfig, HostError, HostFolder
 from ballot.host.retention import BackupRecord, records_in
 from ballot.host.service import require_usable, unit_text
 from ballot.local.programs import postgres_account
@@ -70,6 +70,17 @@ def run(outside: Outside, folder: HostFolder, monkeypatch: pytest.MonkeyPatch) -
     ports = ["--address", "127.0.0.1", "--http-port", str(outside.port()), "--https-port", str(outside.port())]
     here = ["--data", str(folder.path), "--name-server", outside.name_server, *ports]
     return lambda *words, typed=f"{PASSWORD}\n": CliRunner().invoke(main, ["host", "run", *here, *words], input=typed)
+
+
+def test_the_interval_of_backups_is_checked_and_remembered_also_in_a_container(run, outside, folder, monkeypatch):
+    assert run(NAME, *outside.options).exit_code == 0 and folder.config().backup_every == 10
+    for minutes in ("-1", "1441", "0.5", "10m"):
+        assert "Invalid value for '--backup-every'" in run("--backup-every", minutes).output
+    monkeypatch.setenv(PID_FILE, "unused")
+    monkeypatch.setattr("ballot.host.container.restart", lambda *_: SimpleNamespace(problems=[], ready=True))
+    install = CliRunner().invoke(main, ["host", "install", "--data", str(folder.path), "--backup-every", "0"])
+    assert install.exit_code == 0, install.output
+    assert run().exit_code == 0 and folder.config().backup_every == 0
 
 
 def test_it_asks_one_by_one_until_it_understands_and_remembers_the_answers(
