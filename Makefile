@@ -244,6 +244,7 @@ bench: $(STAMP) ## measure the ledger beside etcd, casts over HTTP, audit, tally
 	$(BIN)/python -m bench.stalls --check
 	$(BIN)/python -m bench.codes --check
 	$(BIN)/python -m bench.console --check
+	$(BIN)/python -m bench.backups --check
 
 bench-loops: $(STAMP) $(NODE_STAMP) ## run the cluster tests on a quiet machine, and fail if a function blocks an event loop
 	WATCH_LOOPS=1 $(TEST_FILES) -m '($(SERVERS)) and not long' -W 'error:something held an event loop'

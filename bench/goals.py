@@ -56,6 +56,7 @@ GOALS = {
     "a meeting on one host, voting_s, voters: 1000": Goal(20, more_is_better=False),
     "one host, idle, MB": Goal(500, more_is_better=False),
     "one host, most during an election, MB": Goal(850, more_is_better=False),
+    "a backup, the wait that it adds, s, voters: 10000": Goal(0.2, more_is_better=False),
     "a filtered page, longest log by shortest": Goal(2, more_is_better=False),
     "ballots, of the rate without subscribers: 50": Goal(0.9),
     "processor time, ms a second, status streams: 50": Goal(100, more_is_better=False),

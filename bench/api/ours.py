@@ -7,11 +7,20 @@ import psycopg
 
 from ballot.ledger.format import rsa
 from ballot.local.cluster import Cluster
+from ballot.node.config import Settings
 from ballot.projections.db.private import PrivateReader
 from bench.audit.keys import QuickKey
 from bench.audit.voters import QUESTIONS, Booth
 from bench.processes import cpu_s
 from tests.support.town import Town
+
+
+async def booth_of(settings: Settings, opened: int) -> Booth:
+    """Takes the registrar's key out of the entry that opened an election. Only an operator could."""
+    async with await psycopg.AsyncConnection.connect(settings.dsn) as connection:
+        entry = (await PrivateReader(settings.vault()).entries(connection, [opened]))[opened]
+    registrar = rsa.load_private(entry.private_fields["registrars"][0]).private_numbers()
+    return Booth(entry.fields["definition"], QuickKey((registrar.p, registrar.q)))
 
 
 class Nodes:
@@ -31,10 +40,7 @@ class Nodes:
         return [node.settings.http for node in self.cluster.nodes]
 
     def open(self, **more: Any) -> Booth:
-        """Opens an election, with `more` in its draft, and takes the registrar's key out of the log.
-
-        Only an operator could.
-        """
+        """Opens an election, with `more` in its draft."""
         return self.town.run(self._open(more))
 
     async def _open(self, more: dict[str, Any]) -> Booth:
@@ -43,10 +49,7 @@ class Nodes:
         await organiser.upload_roll(election, ["voter@example.org"])
         opened = int((await organiser.open(election))["opened_at"])
         await self.town.caught_up()
-        async with await psycopg.AsyncConnection.connect(settings.dsn) as connection:
-            entry = (await PrivateReader(settings.vault()).entries(connection, [opened]))[opened]
-        registrar = rsa.load_private(entry.private_fields["registrars"][0]).private_numbers()
-        return Booth(entry.fields["definition"], QuickKey((registrar.p, registrar.q)))
+        return await booth_of(settings, opened)
 
     def switch_mutex(self, on: bool) -> None:
         for node in self.cluster.nodes:

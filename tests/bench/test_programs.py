@@ -16,6 +16,7 @@ QUICK = {
 WITH_SERVERS = {
     "accounts": ("--people", "1", "--each", "2"),
     "api": ("--ballots", "20", "--clients", "2", "--rounds", "1", "--json"),
+    "backups": ("--voters", "20", "--rounds", "1"),
     "city": ("--ballots", "30"),
     "codes": ("--members", "20", "--letters", "5", "--voters", "2", "--nodes", "1"),
     "compare": ("--pairs", "1", "--ballots", "64", "--entries", "200"),

@@ -1,0 +1,1 @@
+"""What an interim backup costs the voters of one server."""
