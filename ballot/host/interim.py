@@ -27,7 +27,7 @@ select exists (
     select from elections join ledger_entry on position(election in public) > 0 where status = %s and index > %s)"""
 
 
-class Pace:
+class TimeBudget:
     """Spaces out a repeated piece of work, so that it takes no more than its share of the time."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
@@ -65,7 +65,7 @@ class InterimBackups:
     def __init__(self, folder: HostFolder, config: HostConfig) -> None:
         self._folder = folder
         self._config = config
-        self._pace = Pace()
+        self._budget = TimeBudget()
         self._usual: BackupRecord | None = None
         self._history: str | None = None
         self.failure: Exception | None = None
@@ -74,14 +74,14 @@ class InterimBackups:
         """Returns the file, if it has made one. Raises OSError, psycopg.Error."""
         if not newest.interim and newest != self._usual:
             # One attempt that waited for hours must not stop the others for days.
-            self._pace = Pace()
+            self._budget = TimeBudget()
             self._usual = newest
             self.failure = None
-        is_time = 0 < self._config.backup_every_s <= (now - newest.at).total_seconds() and self._pace.is_ready()
+        is_time = 0 < self._config.backup_every_s <= (now - newest.at).total_seconds() and self._budget.is_ready()
         if not is_time or obstacle(self._folder, self._config, newest) or not self._has_new_entries(postgres, newest):
             return None
         try:
-            with self._pace.working():
+            with self._budget.working():
                 file = backup.make_backup(self._folder, self._config, postgres.dsn, postgres.programs, interim=True)
         except (HostError, OSError, psycopg.Error) as error:
             self.failure = error

@@ -28,7 +28,7 @@ from . import backup, caddy, checks, health, mail_account, offsite, public_site
 from .admins import holders_of
 from .alarms import Alarms, send
 from .config import HostConfig, HostError, HostFolder, replace_file
-from .interim import InterimBackups, Pace
+from .interim import InterimBackups, TimeBudget
 from .peers import check_hosts
 from .retention import BackupRecord, is_due, newest_usual, records_in
 from .servers import HostServers
@@ -108,7 +108,7 @@ class Backups:
         self._usual_copied: BackupRecord | None = None
         self._last_tried: BackupRecord | None = None
         self._interim = InterimBackups(folder, config)
-        self._copying_pace = Pace()
+        self._copying_budget = TimeBudget()
         self._checked_at = math.inf  # A host that waits to be added to a cluster makes none yet.
 
     def make(self) -> None:
@@ -166,9 +166,9 @@ class Backups:
             return
         elif usual != self._usual_copied:
             self._copy_usual(usual)
-        elif records[-1] != self.copied and self._may_try(records[-1]) and self._copying_pace.is_ready():
+        elif records[-1] != self.copied and self._may_try(records[-1]) and self._copying_budget.is_ready():
             self._last_tried = records[-1]
-            with self._findings.minding("copy", COPY_AGAIN_S, BACKUP_REMEDY), self._copying_pace.working():
+            with self._findings.minding("copy", COPY_AGAIN_S, BACKUP_REMEDY), self._copying_budget.working():
                 if offsite.takes_interim(self._folder, self._config):
                     self.copied = offsite.copy_newest(self._folder, self._config, interim=True)
 
@@ -177,7 +177,7 @@ class Backups:
             self._last_tried = usual
             with self._findings.minding("copy", COPY_AGAIN_S, BACKUP_REMEDY):
                 self.copied = self._usual_copied = offsite.copy_newest(self._folder, self._config)
-                self._copying_pace = Pace()
+                self._copying_budget = TimeBudget()
 
     def _may_try(self, record: BackupRecord) -> bool:
         """After a failure it waits, but not with a new backup, which the operator may have made to try again."""

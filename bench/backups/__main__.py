@@ -13,7 +13,6 @@ from time import monotonic
 import click
 
 from ballot.client.api import Public
-from ballot.demo.crowd import each
 from ballot.host import backup, offsite
 from ballot.host.config import HostFolder
 from ballot.host.servers import database, node_settings
@@ -32,7 +31,6 @@ from tests.support.club import Club, sitting
 from tests.support.hosting import Machine, Outside, outside_world, wait_until
 from tests.support.waiting import beside
 
-AT_ONCE = 100
 SETTLE_S = 10.0
 
 
@@ -102,7 +100,7 @@ async def fill_election(club: Club, settings: Settings, voters: int) -> Booth:
                     raise click.ClickException(f"a vote was refused: {refusal}")
 
         for piece in make_ahead(pool, booth, 0, voters):
-            await each(piece, vote, AT_ONCE)
+            await asyncio.gather(*map(vote, piece))
     return booth
 
 

@@ -91,7 +91,7 @@ class Chores:
             self.folder, self.config, SimpleNamespace(postgres=self.postgres), self.findings, print
         )
         self._monkeypatch = monkeypatch
-        monkeypatch.setattr(interim.Pace, "is_ready", lambda _: True)
+        monkeypatch.setattr(interim.TimeBudget, "is_ready", lambda _: True)
 
     @property
     def records(self):

@@ -113,11 +113,11 @@ def test_an_installation_waits_for_the_copy_of_the_usual_backup_only() -> None:
 @pytest.mark.parametrize("seconds", [3, 45, 700])
 def test_making_and_copying_take_at_most_a_twentieth_of_the_time_even_if_they_fail(seconds: int) -> None:
     now_s = 0
-    pace = interim.Pace(lambda: now_s)
-    with pytest.raises(HostError), pace.working():
+    budget = interim.TimeBudget(lambda: now_s)
+    with pytest.raises(HostError), budget.working():
         now_s += seconds
         raise HostError("the remote is full")
-    while not pace.is_ready():
+    while not budget.is_ready():
         now_s += 1
     assert 2 * seconds / now_s == pytest.approx(1 / 20, rel=0.01)
 
