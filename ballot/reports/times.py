@@ -12,7 +12,9 @@ def dated(words: Catalogue, time: datetime | None, zone: tzinfo) -> str:
     if time is None:
         return ""
     local = time.astimezone(zone)
-    return words("minutes.time", day=day_of(words, local), time=f"{local:%H:%M}", zone=_zone_name(words, local))
+    parts = {"day": day_of(words, local), "time": f"{local:%H:%M}", "zone": _zone_name(words, local)}
+    # A result is mailed in more languages than the minutes have.
+    return words("minutes.time", **parts) if "minutes.time" in words else " ".join(parts.values())
 
 
 def day_of(words: Catalogue, local: datetime) -> str:

@@ -1,21 +1,51 @@
-"""Takes a town of one node through a restore, as if its database were the backup."""
+"""Takes a town of one node through a backup and a restore."""
 
 import asyncio
+import io
+import subprocess
+
+import psycopg
 
 from ballot.host import restore
+from ballot.host.dumps import dump_command, load_dump
+
+_SCHEMAS = "select nspname from pg_namespace where nspname !~ '^pg_' and nspname <> 'information_schema'"
 
 
-async def restore_town(town, *, pause=False):
-    """Returns what the operator is told."""
+async def back_up_town(town):
+    """Returns a dump of the running node's database, as a backup has it."""
+    [node] = town.cluster.nodes
+    await town.settled()
+    command = dump_command(node.postgres.programs, node.settings.dsn)
+    return (await asyncio.to_thread(subprocess.run, command, capture_output=True, check=True)).stdout
+
+
+async def restore_town(town, backup=None, *, pause=False):
+    """Returns what the operator is told. Without a `backup`, the present database stands for one.
+
+    `town.recoveries` has the hashes that the operator would have published.
+    """
     [node] = town.cluster.nodes
     await town.settled()
     await asyncio.to_thread(node.stop)
     node.settings.node_settings().state_file.unlink()
     try:
-        _, report = await restore._go_on(node.settings, is_rehearsal=True, pause=pause)
+        if backup:
+            await asyncio.to_thread(_replace_database, node, backup)
+        recovery, report = await restore._go_on(node.settings, is_rehearsal=True, pause=pause)
     finally:
         await _start(town)
+    town.recoveries.append(recovery.hash)
+    town.organiser_account.api.index = recovery.index
     return "\n".join(report)
+
+
+def _replace_database(node, backup):
+    with psycopg.connect(node.settings.dsn) as connection:
+        for (schema,) in connection.execute(_SCHEMAS).fetchall():
+            connection.execute(f"drop schema {schema} cascade")
+        connection.execute("create schema public")
+    load_dump(io.BytesIO(backup), node.settings.dsn, node.postgres.programs)
 
 
 async def restart_town(town):

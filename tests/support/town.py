@@ -112,6 +112,7 @@ class Town:
         self._opened = AsyncExitStack()
         self._renewed_at = 0.0
         self.is_shared = False
+        self.recoveries: list[bytes] = []
         self._clock_offset = timedelta()
         self.line: Connections
         self.organiser: Organiser
