@@ -149,7 +149,8 @@ def the_doctor_finds_what_is_missing(outside: Outside, machine: Machine) -> None
     assert found.pop("clock") and found.pop("disk") and found.pop("DMARC") == "WRONG"
     assert found.pop("DKIM") == found.pop("copy") == found.pop("inbox") == "WARN"
     assert found.pop("readers") == "ok"
-    assert found == dict.fromkeys(("server", "name", "site", "certificate", "programs", "mail", "SPF", "backup"), "ok")
+    topics = ("server", "name", "site", "certificate", "programs", "mail", "SPF", "backup", "interim")
+    assert found == dict.fromkeys(topics, "ok")
 
 
 def test_the_readme_makes_a_server_that_is_killed_updated_lost_and_restored(outside: Outside) -> None:
