@@ -138,7 +138,12 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
   // The results of other elections must not stand in for one that has none.
   const subjects = ending ? meant(elections, wanted) : elections;
   const opened = report.passed && ending !== "voteless" ? subjects.filter(({ eid }) => eid.length > 0) : [];
-  const headline = ending ? endingNotice(ending) : passedNotice(meant(opened, wanted), report.recoveries.length > 0);
+  const mayLackVotes = meant(elections, wanted).some((election) => election.wasRunningAtRecovery);
+  const recoveryNotice = ({ index }) =>
+    mayLackVotes
+      ? notice({ kind: "warn", text: t("check.recovered", { index }) })
+      : notice({ text: t("check.recovered.unaffected", { index }) });
+  const headline = ending ? endingNotice(ending) : passedNotice(meant(opened, wanted), mayLackVotes);
   const took = t("check.took", {
     entries: report.entries,
     count: Math.ceil(seconds),
@@ -146,7 +151,7 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
   });
   return html`
     ${report.passed ? headline : explained(report)}
-    ${report.recoveries.map(({ index }) => notice({ kind: "warn", text: t("check.recovered", { index }) }))}
+    ${report.recoveries.map(recoveryNotice)}
     ${report.passed && report.forks ? notice({ text: t("check.forked") }) : nothing}
     ${state.ballot ? ballotNotice(state.ballot) : nothing}
     ${ending ? recordScope(report) : scope(report, meant(opened, wanted))}

@@ -12,7 +12,8 @@ import { hasShares, signedCount, winnersOf } from "../lib/statements/record.mjs"
  * @typedef {Omit<import("#api").Schemas["RulingView"], "taken_back"> & {index: number, taken_back: string}} Ruling
  * @typedef {{election: string, rounds?: ResultRecord["rounds"], rulings: Ruling[]}} Audited
  * @typedef {{corrections: Correction[], meeting?: string, hasQuorum: boolean | null, exposedByReentry: boolean,
- *   openedAt: number, amendments: string[]}} Circumstances
+ *   openedAt: number, amendments: string[], lostPeriods: import("#api").Schemas["LostPeriod"][],
+ *   allowsDoubleVotes: boolean}} Circumstances
  * @typedef {ResultRecord & Circumstances & {tally: Tally, audited: Audited}} Checked
  */
 
@@ -24,12 +25,17 @@ export function recordOf(election, elections) {
   const { tally, corrections, decision, meeting, audited } = election;
   const byId = new Map(elections.map((checked) => [checked.audited.election, checked]));
   const rounds = carriedRounds(election).flatMap((link) => byId.get(link.election) ?? []);
+  const links = (decision ?? []).flatMap((decided) => decided.rounds ?? []);
+  const allRounds = [...new Set([election, ...links.flatMap((link) => byId.get(link.election) ?? [])])];
+  allRounds.sort((first, second) => first.openedAt - second.openedAt);
   return {
     ...election,
     poll: {
       has_shares: hasShares(tally),
       has_quorum: election.hasQuorum,
       exposed_by_reentry: election.exposedByReentry,
+      lost_periods: allRounds.flatMap((round) => round.lostPeriods),
+      allowed_double_votes: allRounds.some((round) => round.allowsDoubleVotes),
     },
     annulled: annulmentOf(election),
     amended: rounds.some((motion) => followsAmendment(motion, byId)),

@@ -62,7 +62,7 @@ export function explained({ first, findings, newer }) {
   `;
 }
 
-/** The headline. It is a warning after a recovery, or if a round of these elections was not held as announced. */
+/** The headline. It is a warning if a recovery may have lost votes, or if a round was not held as announced. */
 export function passedNotice(elections, isRecovered = false) {
   const contests = elections.flatMap(({ audited }) => audited?.rounds ?? []);
   const changed = contests.flatMap((rounds) =>

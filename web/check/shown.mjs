@@ -4,6 +4,7 @@
 import { isExposedByReentry } from "../lib/anonymity.mjs";
 import { hasQuorum } from "../lib/audit/decisions.mjs";
 import { isUnsigned } from "../lib/audit/election/lost-code-file.mjs";
+import { allowsDoubleVotes, lostPeriods, outagesDuring } from "../lib/audit/outages.mjs";
 import { unheard } from "../lib/audit/recount.mjs";
 import { amendmentsBefore } from "../lib/audit/vote-links.mjs";
 import { outcomesOf } from "../lib/counting/outcome.mjs";
@@ -35,6 +36,9 @@ function shown(state, audited, isRight) {
     election,
     meeting: definition?.meeting?.id,
     openedAt: held.openedAt,
+    wasRunningAtRecovery: held.status !== "cancelled" && outagesDuring(held, state.outages).length > 0,
+    lostPeriods: lostPeriods(held, state.outages),
+    allowsDoubleVotes: allowsDoubleVotes(held, state.outages),
     isUnsigned: isUnsigned(held),
     title: definition?.title ?? "",
     questions,

@@ -94,6 +94,8 @@
  * @property {(state: AuditState, election: Election, run: Run, tell: (done: number) => void) =>
  *   Promise<CountDocument | null>} recount Opens the ballots and counts them with `countVotes`. Null if it is too early.
  * @property {(step: Step<"ElectionGivenUp">) => unknown} [requireUncountable] A rule. Without it, nothing is given up.
+ * @property {boolean} [reservesVotes] Whether a voter gets the right to cast before her ballot, which a recovery can lose.
+ * @property {(election: Election) => boolean} [canPause] Whether it can go on after a restore. By default it can.
  * @property {(election: Election) => void} [forgetBallots] Frees the ballots of an election that is over and not checked.
  * @property {(election: Election) => number} [unused] How many who began to vote have shown that they cast nothing.
  * @property {(election: Election, node: number) => boolean} [awaits] Whether a node has yet to attest the ballots.

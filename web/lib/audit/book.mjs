@@ -25,8 +25,8 @@ import { NEWER } from "../format/newer.mjs";
  * that has a row in the life cycle always comes with its `election`.
  * @template {Kind} K
  * @typedef {K extends Kind ? {
- *   state: AuditState, index: number, timeUs: bigint, digest: Uint8Array, kind: K, event: Event<K>,
- *   election: K extends keyof typeof LIFE_CYCLE ? Election : Election | undefined,
+ *   state: AuditState, index: number, timeUs: bigint, digest: Uint8Array, hash: Uint8Array, kind: K,
+ *   event: Event<K>, election: K extends keyof typeof LIFE_CYCLE ? Election : Election | undefined,
  * } : never} Step
  */
 /**

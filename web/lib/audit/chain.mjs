@@ -111,6 +111,7 @@ export class ChainCheck {
     }
     for (const problem of problems) state.find("chain", "RecoveryMisstated", place, problem);
     state.recoveries.push({ index: Number(entry.index), hash: hex(entry.hash), proven: this.covered });
+    state.outages.push({ recoveredAt: place, sinceUs: before.timeUs, untilUs: entry.timeUs });
   }
 
   leadsTo(note) {

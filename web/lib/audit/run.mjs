@@ -136,5 +136,6 @@ async function takeEntry(state, entry) {
     return;
   }
   const election = event.election && state.elections.get(hex(event.election));
-  await take({ state, index, timeUs: entry.timeUs, digest: entry.digest, kind: entry.kind, event, election });
+  const { timeUs, digest, hash, kind } = entry;
+  await take({ state, index, timeUs, digest, hash, kind, event, election });
 }

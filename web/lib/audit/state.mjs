@@ -78,6 +78,8 @@ export class AuditState {
   isBeforeOffers = true;
   /** @type {{index: number, hash: string, proven: number}[]} */
   recoveries = [];
+  /** @type {import("./outages.mjs").Outage[]} */
+  outages = [];
   /** @type {import("./election/forks.mjs").RecordedFork[]} */
   forks = [];
   /** @type {Map<string, Election>} */
@@ -132,6 +134,11 @@ export class AuditState {
       election.scheme?.forgetBallots?.(election);
       if (!neededMeetings.has(election.meeting)) election.forgetRoll();
     }
+  }
+
+  /** The entry of the newest recovery, or 0. */
+  get recoveredAt() {
+    return this.recoveries.at(-1)?.index ?? 0;
   }
 
   /** The entries of a newer version that prevent a verdict. */

@@ -80,6 +80,15 @@ export class Election {
   isCancelledByRestore = false;
   /** Whether it has taken the place of one that a restore cancelled. */
   isRepeatAfterRestore = false;
+  /** The entries of the first and the newest pause after a restore, and the hash of the newest. */
+  firstPausedAt = 0;
+  pausedAt = 0;
+  pause = NO_BYTES;
+  /** The newest resumption. */
+  resumedAt = 0;
+  resumedUs = 0n;
+  /** The newest entry with which somebody voted, or began to. */
+  lastVoteAt = 0;
   listing = new Listing();
   codes = new Codes();
   trustees = new Trustees();
@@ -103,6 +112,11 @@ export class Election {
   /** Whether this is the list of a meeting's members, which is never opened. @returns {boolean} */
   get isList() {
     return this.meeting?.list === this;
+  }
+
+  /** Whether a restore has paused it, and nobody has resumed it. That stays so if it is cancelled. */
+  get isPaused() {
+    return this.pausedAt > this.resumedAt;
   }
 
   /** Whether the count waits for paper ballots. Taking the last tick back after the close does not start it. */
@@ -187,6 +201,7 @@ export class Committee {
  * @property {number} turn How often it was given or taken back.
  * @property {number} held How many proxies this voter holds.
  * @property {number} used How many of them were used.
+ * @property {boolean} [isUsed] Whether the holder has voted for this voter.
  */
 
 export class Meeting {

@@ -28,6 +28,7 @@ import { NODES } from "./election/nodes.mjs";
 import { definitionIn, OPENING, SECOND_ROUND } from "./election/opening.mjs";
 import { ORDERING } from "./election/ordering.mjs";
 import { PAPER } from "./election/paper.mjs";
+import { PAUSING } from "./election/pausing.mjs";
 import { PROXIES } from "./election/proxies.mjs";
 import { REISSUING } from "./election/reissuing.mjs";
 import { RETENTION } from "./election/retention.mjs";
@@ -74,6 +75,7 @@ export const BEFORE_SCHEME = [
   COUNT_GATE,
   GIVING_UP,
   ERASING,
+  PAUSING,
 ];
 
 export const AFTER_SCHEME = [

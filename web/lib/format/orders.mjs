@@ -35,6 +35,8 @@ export const removing = (voter) => act("remove", [voter]);
 export const givingCodes = (keys) => act("codes", keys.flat());
 
 export const extending = (closesUs) => act("extend", [u64(closesUs)]);
+/** @param {Uint8Array} pause The hash of the entry that paused the election. */
+export const resuming = (pause) => act("resume", [pause]);
 export const noticing = (text) => act("notice", [utf8(text)]);
 export const withdrawing = (question, name, undo = false) =>
   act(undo ? "reinstate" : "withdraw", [u32(question), utf8(name)]);

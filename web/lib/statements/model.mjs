@@ -5,7 +5,8 @@
  * @import { Schemas } from "#api"
  * @typedef {{type: "phrase", key: string, values: Values}} Phrase
  * @typedef {{type: "list", items: Value[], separator: string}} Enumeration
- * @typedef {string | number | Phrase | Enumeration | Schemas["Percentage"] | Schemas["RequiredShare"] | Schemas["RuleList"]} Value
+ * @typedef {string | number | Phrase | Enumeration | Schemas["Percentage"] | Schemas["RequiredShare"] | Schemas["RuleList"]
+ *   | Schemas["PointInTime"]} Value
  * @typedef {{[name: string]: Value}} Values
  * @typedef {Schemas["StatementView"]["role"]} Role
  * @typedef {Schemas["StatementView"]["topic"]} Topic

@@ -2,7 +2,7 @@
 // Renders statements in the reader's language. `ballot/reports/wording.py` does the same for all other outputs.
 
 import { asWritten } from "../components.mjs";
-import { locale, parts } from "../i18n.mjs";
+import { locale, moment, parts } from "../i18n.mjs";
 import { amount } from "../rules.mjs";
 import { rulesInWords } from "./changed-rules.mjs";
 import { figure, isolated, perCent } from "./words.mjs";
@@ -63,6 +63,8 @@ function piecesOf(value) {
       return [perCent(value.percent)];
     case "share":
       return [amount(value.rule)];
+    case "time":
+      return [moment(value.at ?? 0)];
     case "rules":
       return [rulesInWords(value.rules, value.in_meeting)];
   }

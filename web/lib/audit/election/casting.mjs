@@ -15,17 +15,26 @@ import { changedVoter } from "./roll.mjs";
  * @import { Voter } from "../roll.mjs"
  * @import { Election } from "../tables.mjs"
  * @typedef {object} Voting
+ * @property {number} index
  * @property {bigint} timeUs
  * @property {Election} election
  * @property {{voter: Uint8Array, holder?: Uint8Array, meeting?: Uint8Array}} event With a proxy, it names the `holder`,
  *   and the `meeting` on whose list the proxy stands.
  */
 
-/** @param {string} finding @returns {(step: {timeUs: bigint, election: Election}) => void} */
-export const nobodyVotesAfterTheClosingTime =
-  (finding) =>
-  ({ timeUs, election }) =>
-    ensure(!election.isOver(timeUs), "ballots", finding, "the closing time had passed");
+/** @param {{election: Election}} step */
+export function theElectionIsNotPaused({ election }) {
+  ensure(!election.isPaused, "ballots", "ActedWhilePaused", "a restore had paused the election");
+}
+
+/**
+ * Also refuses a vote during a pause.
+ * @param {string} finding @returns {(step: {timeUs: bigint, election: Election}) => void}
+ */
+export const nobodyVotesAfterTheClosingTime = (finding) => (step) => {
+  theElectionIsNotPaused(step);
+  ensure(!step.election.isOver(step.timeUs), "ballots", finding, "the closing time had passed");
+};
 
 /** @param {string} finding That of a second vote. @returns {(step: Voting) => void} */
 export const eachVoterVotesOnce =
@@ -37,7 +46,8 @@ export const eachVoterVotesOnce =
   };
 
 /** @param {Voting} step */
-export function voteUsed({ event, election }) {
+export function voteUsed({ index, event, election }) {
+  election.lastVoteAt = index;
   election.voted.add(hex(event.voter));
 }
 

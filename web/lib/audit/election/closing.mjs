@@ -35,7 +35,7 @@ function electionClosed({ index, election }) {
 /** @param {Step<"ElectionCancelled">} step */
 function electionCancelled({ election, event, kind, digest }) {
   election.status = "cancelled";
-  election.isCancelledByRestore = Boolean(event.restored);
+  election.isCancelledByRestore = Boolean(event.restored) || election.isPaused;
   election.isConcluded = meaningOf({ kind, digest }) === "ElectionConcluded";
 }
 

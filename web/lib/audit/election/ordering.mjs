@@ -53,6 +53,7 @@ const ACTS = {
   CandidateWithdrawn: ({ event }) => orders.withdrawing(event.question, event.name),
   CandidateReinstated: ({ event }) => orders.withdrawing(event.question, event.name, true),
   StatementAdded: ({ event }) => orders.addingStatement(event.question, event.name, event.text),
+  ElectionResumed: ({ event }) => orders.resuming(event.pause),
   ElectionClosed: () => orders.CLOSING,
   CountAllowed: () => orders.COUNTING,
   ElectionCancelled: () => orders.CANCELLING,
@@ -81,6 +82,7 @@ function needsOrder(step, definition) {
   if (ENDINGS.includes(kind) && isUnsigned(election)) return false;
   if (kind === "ElectionClosed") return !election.isOver(timeUs);
   if (kind === "CountAllowed") return timeUs < (definition.counts_us || BigInt(election.closesUs) + PATIENCE_US);
+  if (kind === "ElectionCancelled" && election.isPaused) return false;
   if (kind === "ElectionCancelled") return !state.recoveredUs || timeUs > state.recoveredUs + AFTER_RECOVERY_US;
   if (kind === "ElectionGivenUp") return timeUs < BigInt(election.closesUs) + ABANDONED_US;
   return true;

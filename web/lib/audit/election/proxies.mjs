@@ -135,16 +135,33 @@ export function aHolderHasTheProxy({ event, election }) {
 
 /** For a scheme's changes. @param {Voting} step */
 export function proxyUsed({ event, election }) {
-  if (event.holder) update(election, hex(event.holder), { used: proxyOf(election, hex(event.holder)).used + 1 });
+  if (!event.holder) return;
+  update(election, hex(event.holder), { used: proxyOf(election, hex(event.holder)).used + 1 });
+  update(election, hex(event.voter), { isUsed: true });
 }
 
-/** @param {Step<"ProxyGiven" | "ProxyTakenBack">} step */
-function proxyChanged({ kind, event, election }) {
-  const [voter, holder, signer] = [event.voter, event.holder, event.signer ?? NO_BYTES].map(hex);
-  const isGiven = kind === "ProxyGiven";
-  update(election, voter, { holder: isGiven ? holder : "", signer, turn: proxyOf(election, voter).turn + 1 });
-  update(election, holder, { held: proxyOf(election, holder).held + (isGiven ? 1 : -1) });
+/** Returns the holder of each proxy that is in force and unused, by its member. @param {Election} election */
+export const unusedProxies = ({ proxies }) =>
+  new Map(
+    [...proxies].filter(([, { holder, isUsed }]) => holder && !isUsed).map(([voter, { holder }]) => [voter, holder]),
+  );
+
+/** @param {Election} election @param {string} voter The member who gave it. */
+export function endProxy(election, voter) {
+  const { holder, turn } = proxyOf(election, voter);
+  update(election, voter, { holder: "", signer: "", turn: turn + 1 });
+  update(election, holder, { held: proxyOf(election, holder).held - 1 });
 }
+
+/** @param {Step<"ProxyGiven">} step */
+function proxyGiven({ event, election }) {
+  const [voter, holder, signer] = [event.voter, event.holder, event.signer ?? NO_BYTES].map(hex);
+  update(election, voter, { holder, signer, turn: proxyOf(election, voter).turn + 1 });
+  update(election, holder, { held: proxyOf(election, holder).held + 1 });
+}
+
+/** @param {Step<"ProxyTakenBack">} step */
+const proxyTakenBack = ({ event, election }) => endProxy(election, hex(event.voter));
 
 /** @param {Step<"HolderInstructed" | "ProxyDirected" | "ContestsDirected">} step */
 async function instructionsComeFromTheMemberOrAnOrganiser({ kind, event, election }) {
@@ -197,9 +214,9 @@ const OF_BOTH = [theMemberHasNotBegunToVote, theMemberOrTheOrganiserSigns, theSi
 export const PROXIES = {
   ProxyGiven: {
     rules: [aMemberGivesOneProxyToAnother, proxiesFormNoChain, nobodyHoldsMoreThanTheCap, ...OF_BOTH],
-    changes: [proxyChanged],
+    changes: [proxyGiven],
   },
-  ProxyTakenBack: { rules: [theProxyIsInForce, ...OF_BOTH], changes: [proxyChanged] },
+  ProxyTakenBack: { rules: [theProxyIsInForce, ...OF_BOTH], changes: [proxyTakenBack] },
   HolderInstructed: { rules: [theProxyIsInForce, instructionsComeFromTheMemberOrAnOrganiser] },
   ContestsDirected: {
     rules: [onlyAMeetingHasDirections, theProxyIsInForce, instructionsComeFromTheMemberOrAnOrganiser],

@@ -67,7 +67,8 @@ function credentialIssued({ event, election }) {
 }
 
 /** @param {Step<"BallotCast">} step */
-function ballotCast({ election }) {
+function ballotCast({ index, election }) {
+  election.lastVoteAt = index;
   election.casts += 1;
 }
 

@@ -8,13 +8,16 @@ import { CASTING } from "./casting.mjs";
 import { COUNT, requireUncountable } from "./count.mjs";
 import { KEYS } from "./keys.mjs";
 import { recount } from "./recount.mjs";
-import { forgetBallots, rowsOf } from "./tables.mjs";
+import { RESUMED } from "./resumed.mjs";
+import { definitionOf, forgetBallots, rowsOf } from "./tables.mjs";
 
 /** @import { SchemeAudit } from "../../interface.mjs" */
 
 /** @type {SchemeAudit} */
 export const AUDIT = {
-  topics: [KEYS, CASTING, BOARD, COUNT],
+  topics: [KEYS, CASTING, RESUMED, BOARD, COUNT],
+  reservesVotes: true,
+  canPause: (election) => !(definitionOf(election).organiser_key || definitionOf(election).epochs),
   jobs: { signature: isBlindSignature, ballot: ballotFlaws, open: openBallot },
   ballots: (election) => rowsOf(election).board.ballots,
   forgetBallots,

@@ -60,7 +60,16 @@ class Seeds {
   haveEnded = false;
 }
 
+/** After a resumption. */
+class SignedInVoting {
+  /** @type {Map<string, boolean>} Whether each voter who got a credential since has had her cast. */
+  hasCast = new Map();
+  /** The voter whose cast was announced and has not come, or "". */
+  awaited = "";
+}
+
 class ElectionRows {
+  signedIn = new SignedInVoting();
   credentials = new Credentials();
   board = new Board();
   epoch = new Epoch();

@@ -67,7 +67,8 @@ async function theServersKeyIsNew(step) {
 /** Whether a recovery may have lost ballots or a count of this election. @param {AuditState} state @param {Election} election */
 export function isInterrupted(state, election) {
   const { index, isDecrypted } = openingOf(election);
-  return (state.recoveries.at(-1)?.index ?? 0) > index && !isDecrypted && !FINISHED.includes(election.status);
+  const wasRecovered = state.recoveredAt > Math.max(index, election.pausedAt, election.resumedAt);
+  return wasRecovered && !isDecrypted && !FINISHED.includes(election.status);
 }
 
 /** @param {{state: AuditState, election: Election}} step */
