@@ -13,7 +13,8 @@ from typing import Concatenate, ParamSpec, TypeVar
 from ..ledger.client import Answer
 from ..ledger.cluster_version import UPGRADE_NEEDED
 from ..ledger.errors import Unavailable
-from ..ledger.store.damage import CORRUPTION, LogDamaged, StorageDamaged, damaged_database
+from ..ledger.store.damage import CORRUPTION, LogDamaged, StorageDamaged
+from ..ledger.store.diagnosis import reason_of
 from ..ledger.turns import take_turn
 from ..mail.languages import VoterLanguages
 from ..mail.letter import NO_HEAD, Letterhead
@@ -110,10 +111,13 @@ class Services:
     @asynccontextmanager
     async def _connection(self) -> AsyncIterator[Connection]:
         """Lends a connection. Raises Unavailable if the tables were emptied while the ledger process cannot say so."""
-        async with self.database.connection() as connection:
-            if self.position.is_ledger_gone and self.position.index and not await queries.applied(connection):
-                raise Unavailable("this node has been emptied, and has yet to copy the log")
-            yield connection
+        try:
+            async with self.database.connection() as connection:
+                if self.position.is_ledger_gone and self.position.index and not await queries.applied(connection):
+                    raise Unavailable("this node has been emptied, and has yet to copy the log")
+                yield connection
+        except CORRUPTION as error:
+            raise Unavailable(await self.deps.ledger.report_corruption(reason_of(error))) from error
 
     @asynccontextmanager
     async def reading(self) -> AsyncIterator[Connection]:
@@ -121,10 +125,9 @@ class Services:
         async with Lease(self._connection) as connection:
             try:
                 yield connection
-            except (LogDamaged, *CORRUPTION) as error:
-                damage = error if isinstance(error, LogDamaged) else damaged_database(error)
+            except LogDamaged as damage:
                 await self.deps.ledger.report_log_damage(damage.finding)
-                raise Unavailable(str(damage)) from error
+                raise Unavailable(str(damage)) from damage
             except StorageDamaged:
                 with suppress(Unavailable):
                     await self.deps.ledger.ask(self.settings.node, CHECK_TABLES)

@@ -204,6 +204,10 @@ class LedgerClient:
         """Tells the node of damage that another of its processes has met. Raises Unavailable."""
         await self.call("log_damaged", finding)
 
+    async def report_corruption(self, reason: str) -> str:
+        """Has the node repair or report what PostgreSQL's message names. Returns its answer. Raises Unavailable."""
+        return cast(str, await self.call("corruption", reason))
+
     async def scrub(self, node: int) -> dict[str, Any]:
         """Has any node scrub its storage now, and waits for the report. It is clean if it has no `findings`.
 

@@ -49,9 +49,11 @@ from .signing.signed_heads import SignedHeads
 from .stall import StallWatch
 from .status import ScrubStatus
 from .store.applier import Applier
-from .store.damage import CORRUPTION, LogDamaged, StorageDamaged, damaged_database
+from .store.damage import CORRUPTION, LogDamaged, StorageDamaged
+from .store.diagnosis import reason_of
 from .store.notes import Notes
 from .store.outages import NothingSent, is_connection_lost
+from .store.repairs import Repairs
 from .store.statefile import StateFile
 from .store.table import LogTable, open_held, place
 
@@ -82,6 +84,7 @@ class Node:
         self.table = LogTable(settings.dsn, settings.vault)
         self.state_file = StateFile(settings.state_file, settings.node)
         self.notes = Notes(settings.dsn)
+        self.repairs = Repairs(settings.dsn, self.report_damage)
         self.machine_clock = MachineClock(settings.state_file.with_suffix(".clock"))
         self.clock = Clock(
             0,
@@ -114,7 +117,7 @@ class Node:
         self._stall = StallWatch(settings.node)
         self.signed_heads = SignedHeads()
         self.answers: dict[str, Callable[[Any], Awaitable[Any]]] = {}  # The handlers of peers' requests, by topic.
-        self._tasks: set[asyncio.Task[None]] = set()
+        self._tasks: set[asyncio.Task[Any]] = set()
         self._is_turn_scheduled = False
         self._lagging_peer = 0  # The follower for which the leader has slowed down, or 0.
         self._announced_to: list[int] = []
@@ -237,13 +240,13 @@ class Node:
             self.distrust_tables(str(damage))
             self.spawn(self.table.keep_damage(damage))
 
-    def spawn(self, work: Awaitable[None]) -> None:
+    def spawn(self, work: Awaitable[object]) -> None:
         """Starts a task. If it fails, the node ends."""
         task = asyncio.ensure_future(work)
         self._tasks.add(task)
         task.add_done_callback(self._on_task_done)
 
-    def _on_task_done(self, task: asyncio.Task[None]) -> None:
+    def _on_task_done(self, task: asyncio.Task[Any]) -> None:
         self._tasks.discard(task)
         if not task.cancelled() and (error := task.exception()) is not None and not self.failed.done():
             if not is_connection_lost(error):
@@ -255,7 +258,7 @@ class Node:
         if isinstance(error, StorageDamaged):
             self.report_damage(error)
         elif isinstance(error, CORRUPTION):
-            self.report_damage(damaged_database(error))
+            self.spawn(self.repairs.handle(reason_of(error)))
         elif is_connection_lost(error) and not self.failed.done():
             self.failed.set_exception(error)
 
@@ -304,8 +307,8 @@ class Node:
             # If the write only removed entries, the file has been lowered already.
             last = place(write.entries) if write.entries else self.state_file.last
             self.state_file.record(write.hard.term, write.hard.vote, *last)
-        except NothingSent:
-            raise  # The write certainly did not happen, so the node can stop in good order.
+        except (NothingSent, *CORRUPTION):
+            raise  # The write did not happen, so the node can stop in good order, and start afresh.
         except Exception as error:
             die(f"the outcome of a write is unknown: {str(error) or type(error).__name__}")
         if (took := time.monotonic() - begun) > SLOW_WRITE_S:

@@ -29,7 +29,8 @@ from .peers.transport import PeerLost
 from .peers.wire import FrameProtocol
 from .raft.messages import NotLeader
 from .status import ClockStatus, NodeStatus, RaftRole
-from .store.damage import LogDamaged, StorageDamaged
+from .store.damage import CORRUPTION, LogDamaged, StorageDamaged
+from .store.repairs import TRY_AGAIN
 
 log = logging.getLogger("ballot.rpc")
 
@@ -72,6 +73,7 @@ class RpcServer:
             "restart": self._restart,
             "repair": lambda indexes: node.parts.repair(indexes),
             "log_damaged": self._log_damaged,
+            "corruption": node.repairs.handle,
             "accept_clock": lambda _: node.accept_clock(),
         }
         # Other nodes may ask for these too.
@@ -300,6 +302,8 @@ def _reason(method: str, error: Exception) -> str:
     """What the caller is told. An error that nobody expected goes into the log instead."""
     if isinstance(error, Unavailable | NotLeader | PeerLost | TimeoutError | ProofError | LookupError | StorageDamaged):
         return str(error) or type(error).__name__
+    if isinstance(error, CORRUPTION):
+        return TRY_AGAIN
     log.error("a call failed", extra={"method": method}, exc_info=error)
     return "internal error"
 

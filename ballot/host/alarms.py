@@ -30,6 +30,7 @@ TITLES = {
     "hosts": "a host of the cluster is missing or faulty",
     "node": "the server did not start properly",
     "database": "the database needs attention",
+    "index": "a damaged index was recreated",
     "fork": "a fork of the log must be acknowledged",
     "disk": "the disk is nearly full",
     "certificate": "something is wrong with the certificate",
@@ -39,11 +40,9 @@ TITLES = {
     "settings": "the settings cannot be read",
     "upgrade": "the server must be upgraded",
 }
-RAISED = """Hello,
+RAISED = """{detail}
 
-your voting server {site} needs you: {title}.
-
-{detail}
+That is why your voting server {site} needs you: {title}.
 
 On the machine, `ballot host doctor` checks everything. You get one more mail when this is over.
 """
@@ -111,7 +110,7 @@ class Alarms:
         if abs(time.time() - state.failed_at) < RETRY_S:
             return
         if detail:
-            text = RAISED.format(site=config.site, title=title, detail=f"What it found: {detail}")
+            text = RAISED.format(site=config.site, title=title, detail=f"The fault: {detail}")
             letter = Letter(f"{config.name} needs you: {title}", text)
         else:
             letter = Letter(f"{config.name} is well again: {what}", CLEARED.format(site=config.site, title=title))

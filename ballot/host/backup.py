@@ -4,6 +4,7 @@ Inside are one line of JSON with settings and keys, and then what `pg_dump -Fc` 
 that says nothing private, because the server cannot look into its own backups.
 """
 
+import asyncio
 import fcntl
 import os
 import shutil
@@ -23,6 +24,9 @@ import pyrage
 from .. import __version__
 from ..client.files import sync_folder
 from ..keys.make import GENESIS_FILE, load_genesis
+from ..ledger.store.damage import CORRUPTION
+from ..ledger.store.diagnosis import reason_of
+from ..ledger.store.indexes import MAX_REPAIRS, repair
 from ..ledger.store.maintenance import MAINTENANCE_LOCK, RETRY_S
 from ..voting.scheme import schemes
 from .checks import DAMAGE_REMEDY
@@ -107,10 +111,20 @@ def own_records(folder: HostFolder, config: HostConfig) -> list[BackupRecord]:
 
 
 def make_backup(folder: HostFolder, config: HostConfig, dsn: str, programs: Path, *, interim: bool = False) -> Path:
-    """Makes one while the node goes on, and deletes outdated ones. Raises HostError, OSError, psycopg.Error.
+    """Makes one while the node goes on, and deletes outdated ones. A damaged index is recreated on the way.
 
-    It refuses to make an interim backup of a damaged log, because nothing would delete it.
+    It refuses to make an interim backup of a damaged log, because nothing would delete it. Raises HostError,
+    StorageDamaged, OSError, psycopg.Error.
     """
+    for _ in range(MAX_REPAIRS):
+        try:
+            return _make_backup(folder, config, dsn, programs, interim=interim)
+        except CORRUPTION as error:
+            asyncio.run(repair(dsn, reason_of(error)))
+    return _make_backup(folder, config, dsn, programs, interim=interim)
+
+
+def _make_backup(folder: HostFolder, config: HostConfig, dsn: str, programs: Path, *, interim: bool) -> Path:
     backups = usable_folder(folder, config)
     backups.mkdir(mode=0o700, exist_ok=True)
     server = server_id(folder, config)

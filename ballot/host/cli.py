@@ -307,7 +307,8 @@ def doctor(folder: HostFolder, test_mail: bool) -> None:
 
 @host.command(short_help="Recreate the server's tables from its log.")
 @data_option
-def rebuild(folder: HostFolder) -> None:
+@click.option("--state-file", is_flag=True, help="Replace a single server's damaged state file instead.")
+def rebuild(folder: HostFolder, state_file: bool) -> None:
     """Recreate the server's tables from its log, for example when it says that they contradict it.
 
     The server may be running: it then pauses for a few seconds at the end. If the command is interrupted, run it again,
@@ -315,7 +316,7 @@ def rebuild(folder: HostFolder) -> None:
     """
     from .rebuild import rebuild_host
 
-    rebuild_host(folder)
+    rebuild_host(folder, state_file=state_file)
 
 
 @host.command(short_help="Empty this host, so that it copies the log again.")

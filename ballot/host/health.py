@@ -19,6 +19,7 @@ from ..ledger.members.summary import MemberSummary
 from ..ledger.status import NodeStatus
 from ..local.logins import LOGIN_REDIS
 from ..node.config import Settings
+from ..node.last_fault import last_fault
 from ..redis_clients import make_blocking_redis
 from .config import HostConfig, HostError, HostFolder
 
@@ -103,6 +104,8 @@ def site(folder: HostFolder, settings: Settings, answered: Mapping[str, bool]) -
     """Raises HostError unless people can sign in and vote."""
     if shutil.disk_usage(folder.path).free < FULL_BYTES:
         raise HostError("the disk is full, so no vote can be stored: make room, and the server goes on by itself")
+    if not answered.get("the ledger", True) and (fault := last_fault(settings.state)):
+        raise HostError(fault)
     if silent := [name for name, has_answered in answered.items() if not has_answered]:
         raise HostError(
             f"{silent[0]} does not answer: if it is not back in two minutes, run `systemctl restart ballot`, "

@@ -9,9 +9,11 @@ from threading import Event, Thread
 import psycopg
 
 from .. import __version__
+from ..ledger.store.damage import CORRUPTION
 from ..ledger.store.migrate import SchemaTooOld, require_migrated
 from ..local.embedded import tail
 from ..local.machine import FolderInUse
+from ..node.last_fault import last_fault
 from . import backup, checks
 from .alarms import Alarms
 from .config import HostConfig, HostError, HostFolder
@@ -48,7 +50,7 @@ def alarm_on_failure(folder: HostFolder) -> Iterator[None]:
         yield
     except Exception as error:
         if folder.version.exists() and not isinstance(error, FolderInUse) and not is_upgrading(folder.path):
-            detail = f"the server cannot start (`journalctl -u ballot` has more): {error}"
+            detail = f"{error}\n\nThe server cannot start. `journalctl -u ballot` has more."
             Alarms(folder, folder.config()).review({"site": detail}, at_once=True)
         raise
 
@@ -72,6 +74,8 @@ def _has_log(dsn: str) -> bool:
             return connection.execute("select from ledger_entry limit 1").fetchone() is not None
         except psycopg.errors.UndefinedTable:
             return False
+        except CORRUPTION:
+            return True  # The node finds out what is damaged.
 
 
 def _back_up_before_update(folder: HostFolder, config: HostConfig, servers: HostServers, say: Say) -> None:
@@ -82,6 +86,8 @@ def _back_up_before_update(folder: HostFolder, config: HostConfig, servers: Host
         require_migrated(dsn)
     except SchemaTooOld:
         is_update = True
+    except CORRUPTION:
+        pass  # The node finds out what is damaged.
     if is_update:
         say(f"a backup before the update: {backup.make_backup(folder, config, dsn, servers.postgres.programs)}")
 
@@ -144,7 +150,8 @@ class Supervisor:
         """Raises HostError if the node ends before it has ever served: it would only do so again."""
         log, findings = self._servers.node.log, self._upkeep.findings
         if not self._upkeep.has_served and not self._servers.node_runs:
-            raise HostError(f"the node did not start; its log is {log}:\n{tail(log)}")
+            fault = last_fault(self._servers.node.settings.state)
+            raise HostError(fault or f"the node did not start; its log is {log}:\n{tail(log)}")
         if not findings.is_time_for("servers"):
             return
         with findings.minding("servers", START_AGAIN_S):

@@ -315,7 +315,8 @@ class Upkeep:
         """Damaged tables are left out: they are reported as the reason why the site is down."""
         with suppress(*health.NO_ANSWER):
             alerts = dict(health.ledger_status(self._servers.node.settings).alerts)
-            self.findings.note("fork", alerts.pop("fork", ""))  # Another alarm that is raised must not hide it.
+            for topic in ("fork", "index"):  # An alarm that is raised hides later ones of its topic.
+                self.findings.note(topic, alerts.pop(topic, ""))
             self.findings.note("database", "\n\n".join(found for name, found in alerts.items() if name != "tables"))
 
     def _tell_admins(self) -> None:

@@ -50,19 +50,19 @@ def node(context: click.Context) -> None:
     with collector_paused():
         import psycopg
 
-        from .remedies import naming_remedy
+        from .remedies import naming_remedy, repairing
         from .restart import await_database, reconnecting
         from .resync.emptying import empty_if_ordered
         from .run import prepare_database, run_node
 
     settings = settings_or_exit()
     configure(settings.log_level, node=settings.node)
-    with in_one_line(psycopg.OperationalError), naming_remedy():
+    with in_one_line(psycopg.OperationalError), naming_remedy(settings.state), repairing(settings.dsn):
         empty_if_ordered(settings)
         last_epoch = await_database(settings.dsn)
         with reconnecting(last_epoch):
             prepare_database(settings)
-    with naming_remedy():
+    with naming_remedy(settings.state), repairing(settings.dsn):
         run_node(settings, last_epoch)
 
 
@@ -116,7 +116,8 @@ def node_remove(number: int) -> None:
 
 
 @node.command("rebuild")
-def node_rebuild() -> None:
+@click.option("--state-file", is_flag=True, help="Replace a single server's damaged state file instead.")
+def node_rebuild(state_file: bool) -> None:
     """Recreate this node's tables from its own log.
 
     Run it with the node's environment, for example when the node says that its tables contradict its log. The node may
@@ -126,9 +127,11 @@ def node_rebuild() -> None:
     import psycopg
 
     from .rebuild import rebuild_node
+    from .state_file import replace_state_file
 
+    settings = settings_or_exit()
     with in_one_line(psycopg.Error, TimeoutError):
-        click.echo(rebuild_node(settings_or_exit()))
+        click.echo(replace_state_file(settings, click.confirm) if state_file else rebuild_node(settings))
 
 
 @node.command("resync")

@@ -26,6 +26,7 @@ from ..ledger.format.entry import Entry
 from ..ledger.format.members import membership_of
 from ..ledger.format.witness import Witness, WitnessError, read_vkeys
 from ..ledger.settings import Address, NodeKeys, NodeSettings, PeerTls
+from ..ledger.store.lane import with_options
 from ..ledger.store.vault import Vault, VaultError
 from ..mail.address import BadAddress
 from ..mail.limits import MailLimits, read_rate
@@ -119,12 +120,16 @@ class Settings:
         except VaultError as error:
             raise ConfigError(f"the secret data_key cannot be used: {error}") from error
 
+    @property
+    def state_file(self) -> Path:
+        return self.state / "state"
+
     def node_settings(self) -> NodeSettings:
         """The settings of the ledger process."""
         return NodeSettings(
             node=self.node,
             dsn=self.dsn,
-            state_file=self.state / "state",
+            state_file=self.state_file,
             socket=self.socket,
             listen=self.listen,
             peers=self.peers,
@@ -166,7 +171,10 @@ def _password(folders: tuple[Path, ...], name: str) -> str:
 
 
 def _dsn(text: str, password: str) -> str:
-    """The connection string with the password, and over TCP with keepalives, unless it has its own."""
+    """The connection string with the password, and over TCP with keepalives, unless it has its own.
+
+    PostgreSQL must not end the node's sessions for being idle.
+    """
     try:
         given = conninfo_to_dict(text)
     except psycopg.ProgrammingError:
@@ -175,7 +183,8 @@ def _dsn(text: str, password: str) -> str:
     defaults: dict[str, Any] = {"password": password} if password else {}
     if not str(given.get("host")).startswith("/"):
         defaults |= POSTGRES_OPTIONS
-    return make_conninfo(text, **{name: value for name, value in defaults.items() if name not in given})
+    dsn = make_conninfo(text, **{name: value for name, value in defaults.items() if name not in given})
+    return with_options(dsn, "-c idle_session_timeout=0")
 
 
 def _url(text: str, password: str) -> str:

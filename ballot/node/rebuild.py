@@ -4,6 +4,7 @@ import asyncio
 import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
+from functools import partial
 from typing import Any
 
 import click
@@ -12,6 +13,7 @@ import psycopg
 from ..ledger.client import LedgerClient
 from ..ledger.errors import Unavailable
 from ..ledger.store.damage import LogDamaged, PartLost
+from ..ledger.store.indexes import recreating_indexes
 from ..ledger.store.migrate import require_migrated
 from ..ledger.store.vault import VaultError
 from ..projections.engine.rebuild import (
@@ -39,7 +41,7 @@ def rebuild_node(settings: Settings) -> str:
     """Shows its progress, and returns a sentence about the result. Raises RebuildError, psycopg.Error."""
     try:
         with progress_bar() as progress:
-            return asyncio.run(_rebuild(settings, progress))
+            return asyncio.run(recreating_indexes(settings.dsn, partial(_rebuild, settings, progress)))
     except (LogDamaged, PartLost, VaultError, Unavailable) as error:
         raise RebuildError(f"{error}. The tables are unchanged") from error
     except psycopg.errors.AdminShutdown as error:

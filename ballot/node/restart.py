@@ -16,6 +16,7 @@ from typing import Any, NoReturn
 import psycopg
 
 from ..ledger.store.connections import RETRY_S, START_CONNECTIONS
+from ..ledger.store.damage import CORRUPTION
 from ..ledger.store.lane import with_options
 from ..ledger.store.outages import is_connection_lost
 
@@ -83,7 +84,7 @@ def _await_epoch(dsn: str, *, was_connected: bool) -> int:
                 _try_connections(dsn)
                 return _stored_epoch(connection)
         except psycopg.OperationalError as error:
-            if not (was_connected or _FULL.search(str(error))):
+            if isinstance(error, CORRUPTION) or not (was_connected or _FULL.search(str(error))):
                 raise
             if str(error) != reported:
                 reported = str(error)

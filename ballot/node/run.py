@@ -14,14 +14,13 @@ from ..ledger.node import Node
 from ..ledger.raft.core import LEADER
 from ..ledger.raft.messages import ConfRefused, NotLeader
 from ..ledger.rpc import RpcServer
-from ..ledger.store.damage import CORRUPTION, damaged_database
 from ..ledger.store.migrate import migrate, require_migrated
 from ..ledger.store.outages import is_connection_lost
 from ..ledger.store.purge import Purger
 from ..ledger.store.table import install_genesis
 from ..loop_watch import LoopWatch
 from ..mail.saved_usage import SavedUsage
-from ..projections.engine.machine import ElectionMachine
+from ..projections.engine.frozen import machine_for
 from ..projections.engine.scrub.inherited import adopt_inherited_tables
 from ..projections.engine.scrub.process import ScrubTarget
 from ..projections.engine.scrub.record import load_record
@@ -41,6 +40,7 @@ from ..voting.state import Scope
 from ..voting.tables import TABLES
 from .collector import collect_often, relax_collector
 from .config import Settings
+from .last_fault import note_fault
 from .mail_sender import make_inbox, make_post
 from .restart import DatabaseLost, reconnect, reconnecting, start_again
 from .resync.checks import TOPIC as RESYNC
@@ -64,6 +64,7 @@ def prepare_database(settings: Settings) -> None:
 
 def run_node(settings: Settings, last_epoch: int) -> None:
     """Runs until SIGTERM or SIGINT. `last_epoch` comes from `await_database`. Raises the error if the node fails."""
+    _warn_of_lost_state_file(settings, last_epoch)
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         with reconnecting(last_epoch):
             runner.run(prepare_tables(settings.dsn, settings.vault()))
@@ -77,6 +78,13 @@ def run_node(settings: Settings, last_epoch: int) -> None:
         start_again()
 
 
+def _warn_of_lost_state_file(settings: Settings, last_epoch: int) -> None:
+    path = settings.state_file
+    if last_epoch and not (path.exists() and path.stat().st_size):
+        warning = "the state file is missing or empty, so nothing shows whether the database is a snapshot or a copy"
+        log.warning(warning, extra={"path": str(path)})
+
+
 def _scrub_target(settings: Settings) -> ScrubTarget:
     return ScrubTarget(settings.dsn, settings.secret("data_key"), str(settings.state))
 
@@ -88,7 +96,7 @@ async def _run(settings: Settings) -> bool:
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, asked_to_end.set)
     node_settings = settings.node_settings()
-    node = Node(node_settings, ElectionMachine(settings.dsn, node_settings.vault))
+    node = Node(node_settings, await machine_for(settings.dsn, node_settings.vault))
     forks = ForkReporting(node, settings.dsn)
     rpc = RpcServer(node, asked_to_restart.set, forks.unacknowledged_ids)
     watch = TableWatch(settings.dsn, node_settings.vault, node.machine)
@@ -96,6 +104,7 @@ async def _run(settings: Settings) -> bool:
         node.damage = await watch.damage()
         last_scrub = await load_record(settings.dsn)
         await Confirming.start(node, settings.dsn)
+        await node.repairs.refresh()
         await node.start()
         scrubber = Scrubber(node, _scrub_target(settings), last_scrub)
         scrubber.start()
@@ -113,6 +122,7 @@ async def _run(settings: Settings) -> bool:
     purger = Purger(settings.dsn, private_tables, settings.state, settings.purge_s)
     node.watchers += [watch.notice, scrubber.notice, purger.notice, notifying.notice, forks.notice]
     node.watchers += [duty.notice for duty in (*common, *of_schemes)]
+    node.alerts["index"] = node.repairs.alert
     node.alerts |= {"skipped": watch.skipped, "purge": lambda: purger.overdue, "fork": forks.alert}
     readers = [ReturnedMail(node, settings, inbox, post.provider)] if (inbox := make_inbox(settings)) else []
     node.spawn(_work_while_sound(node, watch, [*common, *of_schemes, mailing, notifying, forks, *readers]))
@@ -122,6 +132,7 @@ async def _run(settings: Settings) -> bool:
     node.spawn(collect_often())
     if settings.held_ms:
         LoopWatch(settings.held_ms / 1000, threads=True).start()
+    note_fault(settings.state, "")
     log.info("node is up", extra={"socket": str(settings.socket)})
     endings = [asyncio.ensure_future(asked.wait()) for asked in (asked_to_end, asked_to_restart)]
     waited: set[asyncio.Future[Any]] = {*endings, node.failed}
@@ -153,15 +164,12 @@ async def _work_while_sound(node: Node, watch: TableWatch, jobs: Sequence[_Job])
     """Jobs act on what the tables say. With wrong or outdated tables they would fill the log with nonsense."""
     await node.rejoin.done.wait()
     if not node.damage:
-        try:
-            async with asyncio.TaskGroup() as group:
-                running = [group.create_task(job.run()) for job in jobs]
-                running.append(group.create_task(watch.run(node)))
-                await node.distrusted.wait()
-                for task in running:
-                    task.cancel()
-        except* CORRUPTION as errors:
-            node.distrust_tables(str(damaged_database(errors.exceptions[0])))
+        async with asyncio.TaskGroup() as group:
+            running = [group.create_task(job.run()) for job in jobs]
+            running.append(group.create_task(watch.run(node)))
+            await node.distrusted.wait()
+            for task in running:
+                task.cancel()
     log.critical("the node does not serve, and its jobs are stopped", extra={"reason": node.damage})
 
 

@@ -170,6 +170,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has damaged data that it could not repair"
           runbook: docs/run/alerts.md#ballotdatadamaged
+      - alert: BallotIndexRecreated
+        expr: 'ballot_ledger_alert{of="index"} == 1'
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has recreated a damaged index, so its disk may be failing"
+          runbook: docs/run/alerts.md#ballotindexrecreated
       - alert: BallotLogForked
         expr: 'ballot_ledger_alert{of="fork"} == 1'
         for: 0m

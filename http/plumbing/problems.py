@@ -14,7 +14,7 @@ from redis.exceptions import RedisError
 
 from ...ledger.causes import CauseValues, Grounds
 from ...ledger.errors import Unavailable
-from ...ledger.store.damage import PartLost, StorageDamaged
+from ...ledger.store.damage import CORRUPTION, PartLost, StorageDamaged
 from ...mail.address import BadAddress
 from ...voting import events
 from ...voting.cryptography.keycheck import WeakKey
@@ -203,6 +203,8 @@ def refusal_of(error: Exception) -> Refused:
             return Refused("WeakKey", f"the ballot key is refused: {error}")
         case DefinitionError():
             return Refused("BadDefinition", str(error), **error.grounds)
+        case psycopg.Error() if isinstance(error, CORRUPTION):
+            return Refused("Unavailable", "this node's database is damaged: `ballot status` names the remedy")
         case psycopg.OperationalError() | PoolTimeout():
             return Refused("Unavailable", "this node's database cannot be reached")
         case falcon.HTTPError():

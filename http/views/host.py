@@ -18,8 +18,8 @@ class HostProblem(msgspec.Struct, frozen=True):
     what: Annotated[
         str,
         doc(
-            "One of alarm, backup, certificate, clock, copy, disk, fork, hosts, mail, node, servers, settings, site "
-            "and upgrade."
+            "One of alarm, backup, certificate, clock, copy, disk, fork, hosts, index, mail, node, servers, settings, "
+            "site and upgrade."
         ),
     ]
     detail: Annotated[str, doc("What is wrong, with the remedy.")]

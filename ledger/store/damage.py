@@ -11,12 +11,16 @@ CORRUPTION = (errors.DataCorrupted, errors.IndexCorrupted, errors.UndefinedFile,
 """How PostgreSQL reports a damaged page, a missing file and an unreadable sector. `diagnosis.py` finds what is hit."""
 
 REBUILD = "run `ballot node rebuild`, or on a host `ballot host rebuild`"
-RESYNC = "run `ballot node resync`, or on a host `ballot host resync`. A single server must restore a backup instead"
+RESYNC = (
+    "run `ballot node resync`, or on a host `ballot host resync`. "
+    "A single server must restore a backup instead, with `ballot host restore --pause`"
+)
 
 # Damage to the log takes precedence, because its remedy repairs the tables too.
 _RECORD = """
 update ledger_projection set damage = %(finding)s, is_log_damaged = %(is_log)s
 where damage = '' or %(is_log)s > is_log_damaged"""
+_FREEZE = "update ledger_projection set is_frozen = true where not is_frozen"
 
 
 class StorageDamaged(Exception):
@@ -50,13 +54,17 @@ class IndexDamaged(StorageDamaged):
 
 
 class PartLost(Exception):
-    """Private parts are needed that no node which answers can read. Everything else goes on."""
+    """Private parts are needed that no node which answers can read. Everything else goes on.
 
-    def __init__(self, indexes: Collection[int]) -> None:
+    The record of their erasure may be all that is lost, unless a rebuild has restored that record: `after_rebuild`.
+    """
+
+    def __init__(self, indexes: Collection[int], *, after_rebuild: bool = False) -> None:
+        rebuild = "" if after_rebuild else f"Then {REBUILD}, which ends this alarm if the part was erased on purpose. "
         others = f" (and {len(indexes) - 1} more)" if len(indexes) > 1 else ""
         super().__init__(
             f"the private part of entry {min(indexes)}{others} is damaged or missing, and no other node gave a copy. "
-            "Start any node that is stopped. Otherwise only a backup has it"
+            f"Start any node that is stopped. {rebuild}Otherwise only a backup has it"
         )
         self.first = min(indexes)
 
@@ -77,6 +85,12 @@ def damaged_database(error: BaseException) -> LogDamaged:
 async def record_damage(connection: AsyncConnection[Any], damage: StorageDamaged) -> None:
     """Stores the damage, so that a restart does not forget it."""
     await connection.execute(_RECORD, {"finding": damage.finding, "is_log": isinstance(damage, LogDamaged)})
+
+
+async def freeze_tables(connection: AsyncConnection[Any], damage: StorageDamaged) -> bool:
+    """Stores the damage, and that no entry is applied to the tables until a rebuild. Returns whether that is new."""
+    await record_damage(connection, damage)
+    return bool((await connection.execute(_FREEZE)).rowcount)
 
 
 async def recorded_damage(connection: AsyncConnection[Any]) -> StorageDamaged | None:

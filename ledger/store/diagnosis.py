@@ -6,10 +6,9 @@ An index is recreated, and a table that is derived from the log is rebuilt. Only
 import re
 from typing import Any
 
-import psycopg
-from psycopg import AsyncConnection
+from psycopg import AsyncConnection, sql
 
-from .damage import IndexDamaged, LogDamaged, StorageDamaged, damaged_database
+from .damage import CORRUPTION, IndexDamaged, LogDamaged, StorageDamaged, damaged_database
 
 LOG_TABLES = frozenset(
     {
@@ -19,7 +18,6 @@ LOG_TABLES = frozenset(
         "ledger_state",
         "ledger_checkpoint",
         "ledger_signed",
-        "ledger_witness",
         "ledger_fork",
         "ledger_stranded",
         "schema_migration",
@@ -54,14 +52,32 @@ async def damage_in(connection: AsyncConnection[Any], relation: str, reason: str
     return StorageDamaged(f"the table {name} is damaged ({reason})")
 
 
-async def diagnose(connection: AsyncConnection[Any], error: psycopg.Error) -> StorageDamaged:
+async def diagnose(connection: AsyncConnection[Any], error: BaseException | str) -> StorageDamaged:
     """Returns the kind of damage behind an error of `CORRUPTION`. No transaction may be in a failed state."""
-    if relation := await relation_named(connection, reason_of(error)):
-        return await damage_in(connection, relation, reason_of(error))
-    return damaged_database(error)
+    reason = reason_of(error)
+    if relation := await relation_named(connection, reason):
+        return await damage_in(connection, relation, reason)
+    try:
+        for table in sorted(LOG_TABLES):
+            await read_whole(connection, table)
+    except CORRUPTION as log_error:
+        if relation := await relation_named(connection, reason_of(log_error)):
+            return await damage_in(connection, relation, reason_of(log_error))
+        return damaged_database(log_error)
+    return StorageDamaged(f"its database is damaged outside the log ({reason})")
 
 
-def reason_of(error: BaseException) -> str:
+async def is_outdated(connection: AsyncConnection[Any], reason: str) -> bool:
+    """Tells whether PostgreSQL's message names a file that has been replaced since."""
+    return bool(_FILE.search(reason)) and not await relation_named(connection, reason)
+
+
+async def read_whole(connection: AsyncConnection[Any], table: str) -> None:
+    """Reads every value of the table. Raises one of `CORRUPTION`."""
+    await connection.execute(sql.SQL("select count(record_send(whole)) from {} as whole").format(sql.Identifier(table)))
+
+
+def reason_of(error: BaseException | str) -> str:
     """Returns the first line of PostgreSQL's message. Further lines may quote a row."""
     return str(error).partition("\n")[0]
 

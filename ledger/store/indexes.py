@@ -1,18 +1,26 @@
 """Recreates a damaged index from its table."""
 
 import logging
-from typing import Any
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from typing import Any, TypeVar
 
+import psycopg
 from psycopg import AsyncConnection, errors, sql
 
 from .damage import CORRUPTION, IndexDamaged
-from .diagnosis import damage_in, diagnose, reason_of
+from .diagnosis import damage_in, diagnose, is_outdated, reason_of
 from .maintenance import when_lock_is_free
 
 log = logging.getLogger("ballot.database")
 
-PATIENCE_S = 60.0
+T = TypeVar("T")
 
+PATIENCE_S = 60.0
+MAX_REPAIRS = 200
+"""More than there are indexes. A disk that damages each new one must not keep a command busy for ever."""
+
+_NOTE = "update ledger_projection set recreated_index = %s, recreated_at = now()"
 # Only a superuser may name the index of a TOAST table, but the owner may reindex the table that it belongs to.
 _TABLE = """
 select coalesce(owner.oid, indrelid)::regclass::text, owner.oid is not null
@@ -27,7 +35,30 @@ async def recreate_index(dsn: str, damage: IndexDamaged) -> None:
     """
     async with await AsyncConnection.connect(dsn, autocommit=True) as connection:
         await _reindex(connection, damage.index)
+        with suppress(psycopg.Error):  # That table may be damaged too, or not migrated yet.
+            await connection.execute(_NOTE, (damage.index,))
     log.critical("a damaged index was recreated: check the disk", extra={"finding": damage.finding})
+
+
+async def repair(dsn: str, reason: str) -> None:
+    """Recreates the index that PostgreSQL's message names. Raises StorageDamaged if something else is damaged."""
+    async with await AsyncConnection.connect(dsn, autocommit=True) as connection:
+        if await is_outdated(connection, reason):
+            return
+        damage = await diagnose(connection, reason)
+    if not isinstance(damage, IndexDamaged):
+        raise damage
+    await recreate_index(dsn, damage)
+
+
+async def recreating_indexes(dsn: str, step: Callable[[], Awaitable[T]]) -> T:
+    """Repeats the step until it meets no damaged index. Raises StorageDamaged for other corruption."""
+    for _ in range(MAX_REPAIRS):
+        try:
+            return await step()
+        except CORRUPTION as error:
+            await repair(dsn, reason_of(error))
+    return await step()
 
 
 async def _reindex(connection: AsyncConnection[Any], index: str) -> None:

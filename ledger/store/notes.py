@@ -8,7 +8,8 @@ import psycopg
 from psycopg import AsyncConnection, RawCursor
 
 from ..errors import Unavailable
-from .lane import Lane, Statement
+from .damage import CORRUPTION
+from .lane import Lane, Statement, with_options
 
 PAUSE_S = 0.05
 
@@ -42,7 +43,9 @@ class Notes:
         self.newest_at = time.monotonic()
 
     async def open(self) -> None:
-        connection = await AsyncConnection.connect(self._dsn, autocommit=True, options="-c synchronous_commit=off")
+        connection = await AsyncConnection.connect(
+            with_options(self._dsn, "-c synchronous_commit=off"), autocommit=True
+        )
         self._lane = Lane(connection)
         cursor = await connection.execute("select size, note from ledger_checkpoint order by size desc limit 1")
         row = await cursor.fetchone()
@@ -104,6 +107,8 @@ class Notes:
         try:
             async with await AsyncConnection.connect(self._dsn, autocommit=True) as connection:
                 await connection.execute(_KEEP_WITNESS, (vkey, size, line))
+        except CORRUPTION:
+            raise
         except psycopg.Error as error:
             raise Unavailable("this node's database cannot be reached") from error
 

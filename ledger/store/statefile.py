@@ -24,6 +24,20 @@ class Amnesia(Exception):
     """The database has lost something that this node had promised or stored."""
 
 
+class StateFileDamaged(Amnesia):
+    """The file cannot be read, so it does not show whether the database has lost anything."""
+
+
+class ForeignData(Amnesia):
+    """The state file or the database is that of another node, which may need it."""
+
+    def __init__(self, what: str, owner: int, node: int) -> None:
+        super().__init__(
+            f"this is the data of node {owner}: {what} does not belong to node {node}. "
+            "Check which volumes are mounted, and empty nothing"
+        )
+
+
 @dataclass
 class NodeState:
     node: int
@@ -36,20 +50,31 @@ class NodeState:
 
 class StateFile:
     def __init__(self, path: Path, node: int) -> None:
-        """Opens or makes the file. Raises Amnesia if it belongs to another node or is damaged."""
+        """Opens or makes the file. Raises ForeignData, StateFileDamaged."""
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         self._file = os.open(path, os.O_RDWR | os.O_CREAT, 0o600)
-        data = os.pread(self._file, _RECORD.size + _CHECK.size, 0)
-        self.state = self._parse(path, data) if data else NodeState(node)
-        if self.state.node != node:
-            raise Amnesia(f"{path} belongs to node {self.state.node}, not to node {node}")
+        try:
+            self.state = self._read(path, node)
+        except Amnesia:
+            self.close()
+            raise
+
+    def _read(self, path: Path, node: int) -> NodeState:
+        try:
+            data = os.pread(self._file, _RECORD.size + _CHECK.size, 0)
+        except OSError as error:
+            raise StateFileDamaged(f"{path} is damaged ({error.strerror})") from error
+        state = self._parse(path, data) if data else NodeState(node)
+        if state.node != node:
+            raise ForeignData(str(path), state.node, node)
+        return state
 
     @staticmethod
     def _parse(path: Path, data: bytes) -> NodeState:
         record = data[: -_CHECK.size]
         layout = _LAYOUTS.get(record[:8])
         if layout is None or len(record) != layout.size or data != _checked(record):
-            raise Amnesia(f"{path} is damaged")
+            raise StateFileDamaged(f"{path} is damaged")
         return NodeState(*layout.unpack(record)[1:])
 
     def compare(self, index: int, entry_hash: bytes) -> None:

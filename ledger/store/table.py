@@ -18,9 +18,10 @@ from ..raft.log import Durable
 from ..raft.messages import Conf, HardState, Record, Write
 from ..turns import in_turns
 from .absence import expected_parts, unerased_parts
-from .damage import CORRUPTION, RESYNC, LogDamaged, StorageDamaged, damaged_database, damaged_entry, record_damage
+from .damage import CORRUPTION, RESYNC, LogDamaged, StorageDamaged, damaged_entry, record_damage
+from .diagnosis import diagnose
 from .lane import Lane, Statement, array
-from .statefile import UNKNOWN, StateFile
+from .statefile import UNKNOWN, ForeignData, StateFile
 from .takeover import WRITER_LOCK, take_over
 from .vault import Vault, VaultError
 
@@ -105,6 +106,15 @@ class LogTable:
         for connection in (self._writer, self._reader):
             if connection is not None:
                 await connection.close()
+
+    async def require_owner(self, node: int) -> None:
+        """Raises ForeignData if another node was the last to start on this database."""
+        (owner,) = await self._one(self._reader, "select node from ledger_state")
+        if owner not in (0, node):
+            raise ForeignData("the database", owner, node)
+
+    async def keep_owner(self, node: int) -> None:
+        await self._all(self._reader, "update ledger_state set node = %b returning node", (node,))
 
     async def _check_settings(self, writer: AsyncConnection[Any]) -> None:
         for name, wanted in REQUIRED_SETTINGS.items():
@@ -283,7 +293,9 @@ class LogTable:
             try:
                 yield connection
             except CORRUPTION as error:
-                raise damaged_database(error) from error
+                if isinstance(damage := await diagnose(connection, error), LogDamaged):
+                    raise damage from error
+                raise  # The log is sound, so the caller may repair it.
 
     async def _all(self, connection: Any, query: Any, values: Sequence[Any] = ()) -> list[Any]:
         async with self._using(connection):
@@ -326,11 +338,16 @@ async def open_held(table: LogTable, state_file: StateFile) -> tuple[Durable, in
     and what `open` does.
     """
     durable = await table.open()
+    state = state_file.state
+    if state.incarnation:  # A node that has promised nothing may begin with any copy.
+        await table.require_owner(state.node)
     if 0 < state_file.state.last_index <= place(durable.tail)[0]:
         [entry] = await table.read_intact([state_file.state.last_index])
         state_file.compare(entry.index, entry.hash)
     hard = durable.hard
-    return durable, state_file.begin(hard.term, hard.vote, *place(durable.tail))
+    incarnation = state_file.begin(hard.term, hard.vote, *place(durable.tail))
+    await table.keep_owner(state.node)
+    return durable, incarnation
 
 
 def place(entries: Sequence[Record]) -> tuple[int, bytes]:

@@ -10,6 +10,7 @@ import asyncio
 import shutil
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
+from functools import partial
 from pathlib import Path
 
 from psycopg import AsyncConnection
@@ -17,8 +18,11 @@ from psycopg.errors import DiskFull
 
 from ...ledger.format.entry import Entry
 from ...ledger.format.newer import VERSION
+from ...ledger.store.absence import expected_parts
 from ...ledger.store.applier import Applier
-from ...ledger.store.damage import LogDamaged, PartLost
+from ...ledger.store.damage import CORRUPTION, IndexDamaged, LogDamaged, PartLost, StorageDamaged
+from ...ledger.store.diagnosis import diagnose, read_whole
+from ...ledger.store.indexes import recreating_indexes
 from ...ledger.store.lane import with_options
 from ...ledger.store.maintenance import (
     MAINTENANCE_LOCK,
@@ -48,6 +52,15 @@ FOLDED = (
 """The tables that are filled from the log."""
 SUMS = ("franchises", "mail_counts")
 """Triggers fill these from the others."""
+BOOKKEEPING = (
+    "ledger_applied",
+    "ledger_erased",
+    "ledger_cleared",
+    "ledger_projection",
+    "ledger_version",
+    "ledger_witness",
+)
+"""These are in use during a rebuild. One that cannot be read is emptied first, and fills again."""
 
 REBUILDER_LOCK = 0x72656275696C64
 PATIENCE_S = 600.0
@@ -64,7 +77,7 @@ select array(select name from schema_migration order by 1)
 _CHECKED = """
 insert into ledger_projection (version, inherited) values (%s, 0)
 on conflict (one) do update
-set version = excluded.version, inherited = 0, damage = '', is_log_damaged = false,
+set version = excluded.version, inherited = 0, damage = '', is_log_damaged = false, is_frozen = false,
     findings = case when ledger_projection.is_log_damaged then ledger_projection.findings else '{}' end"""
 
 Progress = Callable[[int, int], None]
@@ -101,7 +114,7 @@ class Rebuild:
 
     def __init__(self, connection: Connection, dsn: str, vault: Vault) -> None:
         self._connection, self._dsn, self._vault = connection, dsn, vault
-        self.loss: PartLost | None = None  # The first private parts that the replay had to do without.
+        self.loss: PartLost | None = None  # The private parts that the replay had to do without.
 
     @classmethod
     @asynccontextmanager
@@ -120,6 +133,10 @@ class Rebuild:
             except (LogDamaged, PartLost, RebuildRefused, VaultError):  # The next start must not finish it.
                 await drop_schema(connection, REBUILD_SCHEMA, PATIENCE_S)
                 raise
+            except CORRUPTION as error:
+                if not isinstance(await diagnose(connection, error), IndexDamaged):  # It may be in the new tables.
+                    await drop_schema(connection, REBUILD_SCHEMA, PATIENCE_S)
+                raise
 
     async def _create_tables(self) -> None:
         connection = self._connection
@@ -127,6 +144,8 @@ class Rebuild:
         if missing := await column(connection, absent, ([*FOLDED, *SUMS],)):
             raise RebuildError(f"the database has lost the table {missing[0]}: restore its schema from a dump")
         await drop_schema(connection, SCRATCH_SCHEMA, PATIENCE_S)
+        for name in BOOKKEEPING:
+            await self._empty_if_unreadable(name)
         if await is_under_way(connection):
             if all(await column(connection, _FITS)):
                 return
@@ -139,6 +158,14 @@ class Rebuild:
                 f"insert into {REBUILD_SCHEMA}.ledger_applied default values",
             )
 
+    async def _empty_if_unreadable(self, table: str) -> None:
+        try:
+            await recreating_indexes(self._dsn, partial(read_whole, self._connection, table))
+        except LogDamaged:
+            raise
+        except StorageDamaged:
+            await when_lock_is_free(self._connection, partial(self._run, f"truncate {table}"), PATIENCE_S)
+
     async def _run(self, *statements: str) -> None:
         await self._connection.execute("; ".join(statements).encode())
 
@@ -150,6 +177,7 @@ class Rebuild:
         [(target, schema)] = await select(self._connection, f"select ({_TARGET}), current_schema()")
         dsn = with_options(self._dsn, f"-c search_path={REBUILD_SCHEMA},{schema}")
         table, machine = LogTable(self._dsn, self._vault), ElectionMachine(dsn, self._vault)
+        missing_parts: list[int] = []
 
         async def read(first: int, last: int) -> Sequence[Entry]:
             entries = await table.read_batch(first, last)
@@ -157,8 +185,7 @@ class Rebuild:
                 await self._vault.repair(indexes)
                 entries = await table.read_batch(first, last)
                 indexes = await table.damaged_parts(entries)
-            if indexes and not self.loss:
-                self.loss = PartLost(indexes)
+            missing_parts.extend(indexes)
             return entries
 
         applier = Applier(dsn, machine, read, lambda _: None, lambda done: progress(done[-1].index, target))
@@ -171,6 +198,9 @@ class Rebuild:
             await machine.open()
             progress(applier.applied, target)
             await applier.catch_up(target)
+            # The replay has recorded every erasure again, which may explain some of them.
+            if not self.loss and (lost := await expected_parts(self._connection, missing_parts)):
+                self.loss = PartLost(lost, after_rebuild=True)
             return applier.applied
 
     async def finish(self, progress: Progress) -> int:

@@ -139,5 +139,6 @@ class TableWatch:
                     await self._suspicious.wait()
             depth = THOROUGH if self._suspicious.is_set() else QUICK
             self._suspicious.clear()
+            await node.repairs.refresh()
             if damage := await self.damage(depth):
                 node.distrust_tables(damage)

@@ -24,6 +24,7 @@ from ...ledger.format.entry import Entry
 from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
 from ...ledger.store.connections import connect_patiently
+from ...ledger.store.damage import CORRUPTION
 from ...mail.transport import MailDown
 from ...voting import commands as c
 from ...voting.life_cycle import Status
@@ -57,7 +58,9 @@ class Bulkhead:
             await work()
         except NOT_ABOUT_ONE:
             raise
-        except Exception:
+        except Exception as error:
+            if isinstance(error, CORRUPTION):
+                self._node.notice_error(error)
             self._rest(election)
             self._node.metrics.duty_failures.labels(self._duty).inc()
             self._node.metrics.duty_failed_at.set_to_current_time()

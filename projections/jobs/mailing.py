@@ -17,6 +17,7 @@ from ...ledger.errors import Unavailable
 from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
 from ...ledger.store.connections import connect_patiently
+from ...ledger.store.lane import with_options
 from ...ledger.store.outages import is_connection_lost
 from ...mail.bulk import BulkSender
 from ...mail.limits import COUNTED_S, DAY_S
@@ -70,7 +71,7 @@ class Mailing:
         self._calls = [calls for scheme in node_schemes() for calls in scheme.calls_to_trustees()]
 
     async def run(self) -> None:
-        connection = await connect_patiently(self._dsn, options=mail_due.PLANS)
+        connection = await connect_patiently(with_options(self._dsn, mail_due.PLANS))
         await self._provider.try_afresh()
         try:
             while not self._sender.stopping:

@@ -23,6 +23,15 @@ def file_of(dsn, relation):
         return Path(*connection.execute(query, (relation,)).fetchone())
 
 
+def damage_files(postgres, harm, *relations):
+    """Calls `harm` with the file of each table or index, while PostgreSQL is stopped."""
+    files = [file_of(postgres.dsn, relation) for relation in relations]
+    postgres.stop()
+    for file in files:
+        harm(file)
+    postgres.start()
+
+
 def flip_bits(file):
     """Flips one bit in each page. PostgreSQL must be stopped, or it may not read the file again."""
     content = bytearray(file.read_bytes())

@@ -13,7 +13,9 @@ from ...ledger.errors import Unavailable
 from ...ledger.format.checkpoint import Checkpoint, CheckpointError, read_note
 from ...ledger.node import Node
 from ...ledger.status import NodeStatus
-from ...ledger.store.damage import CORRUPTION
+from ...ledger.store.damage import CORRUPTION, LogDamaged
+from ...ledger.store.statefile import ForeignData, StateFile, StateFileDamaged
+from ...ledger.store.table import LogTable
 from ..config import Settings
 from .emptying import is_resyncing
 
@@ -57,7 +59,9 @@ def other_voters(node: int, statuses: Mapping[int, NodeStatus], contacts: Collec
     if node not in voters:
         raise ResyncRefused(f"node {node} is not a voter: add a new node in its place")
     if not others:
-        raise ResyncRefused("there is no other node to copy the log from: restore a backup")
+        raise ResyncRefused(
+            "there is no other node to copy the log from: restore a backup, with `ballot host restore --pause`"
+        )
     if len(voters) < MIN_VOTERS:
         raise ResyncRefused(f"node {others[0]} is no majority by itself: run `ballot node recover` there")
     if set(others).isdisjoint(contacts):
@@ -95,6 +99,22 @@ async def require_safe(settings: Settings, ledger: LedgerClient, *, discards_evi
     # A scrub takes time, in which a node may have been emptied or removed.
     if other_voters(settings.node, await _statuses(settings, ledger), settings.peers) != voters:
         raise ResyncRefused("the members have just changed: try again")
+
+
+async def require_own_data(settings: Settings) -> None:
+    """Raises ResyncRefused if the state file or the database says that it belongs to another node."""
+    table = LogTable(settings.dsn, settings.vault())
+    try:
+        with suppress(StateFileDamaged):
+            if (path := settings.state_file).exists():
+                StateFile(path, settings.node).close()
+        with suppress(LogDamaged, psycopg.Error):
+            await table.open_to_read()
+            await table.require_owner(settings.node)
+    except ForeignData as error:
+        raise ResyncRefused(str(error)) from error
+    finally:
+        await table.close()
 
 
 async def _require_same_log(ledger: LedgerClient, voter: int, checkpoint: Checkpoint | None) -> None:

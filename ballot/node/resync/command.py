@@ -7,7 +7,7 @@ from contextlib import closing
 from ...ledger.client import LedgerClient
 from ...ledger.errors import Unavailable
 from ..config import Settings
-from .checks import require_safe
+from .checks import ResyncRefused, require_own_data, require_safe
 from .emptying import ORDER, empty_if_ordered, order_emptying, resync_lock
 from .stand_in import standing_in
 
@@ -22,7 +22,11 @@ async def resync(settings: Settings, say: Callable[[str], None], *, discards_evi
     async def check_and_order(ledger: LedgerClient) -> None:
         say("Checking the data of the other nodes.")
         with resync_lock(settings.state):
-            await require_safe(settings, ledger, discards_evidence=discards_evidence)
+            try:
+                await require_safe(settings, ledger, discards_evidence=discards_evidence)
+            except ResyncRefused:
+                await require_own_data(settings)  # After a swap of volumes, the other node is away for that reason.
+                raise
             order_emptying(settings.state)
 
     with closing(LedgerClient(settings.socket)) as ledger:

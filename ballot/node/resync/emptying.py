@@ -55,7 +55,7 @@ def empty_if_ordered(settings: Settings) -> None:
             return
         asyncio.run(_drop_tables(settings.dsn))
         migrate(settings.dsn)  # Even with BALLOT_MIGRATE=0, because nobody else would.
-        for file in (settings.node_settings().state_file, order):
+        for file in (settings.state_file, order):
             file.unlink(missing_ok=True)
             _sync_folder(settings.state)
 

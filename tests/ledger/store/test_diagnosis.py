@@ -6,10 +6,11 @@ import psycopg
 import pytest
 
 from ballot.ledger.store.damage import CORRUPTION, IndexDamaged, LogDamaged, StorageDamaged
-from ballot.ledger.store.diagnosis import diagnose
-from ballot.ledger.store.indexes import recreate_index
+from ballot.ledger.store.diagnosis import LOG_TABLES, diagnose
+from ballot.ledger.store.indexes import recreate_index, repair
+from ballot.projections.engine.rebuild import BOOKKEEPING, FOLDED, SUMS
 from tests.support.postgres import running_postgres
-from tests.support.tampering import file_of, flip_bits, zero
+from tests.support.tampering import damage_files, flip_bits, zero
 
 pytestmark = pytest.mark.cluster
 
@@ -27,14 +28,6 @@ PARTS = {"'{0}'": StorageDamaged, "'{0}_pkey'": IndexDamaged, TOAST: StorageDama
 def server():
     with running_postgres() as server:
         yield server
-
-
-def damage_files(server, harm, *relations):
-    files = [file_of(server.dsn, relation) for relation in relations]
-    server.stop()
-    for file in files:
-        harm(file)
-    server.start()
 
 
 async def damage_met(dsn, query):
@@ -65,6 +58,25 @@ async def test_an_index_is_recreated_and_a_derived_table_asks_for_a_rebuild(serv
             assert await damage_met(server.dsn, READ.format(table)) is None
         else:
             assert f"the table {table} is damaged" in str(damage)
+
+
+def test_every_table_has_a_remedy(dsn):
+    with psycopg.connect(dsn) as connection:
+        tables = {name for (name,) in connection.execute("select tablename from pg_tables where schemaname = 'public'")}
+    assert tables - LOG_TABLES == {*FOLDED, *SUMS, *BOOKKEEPING, "derived"}
+
+
+async def test_an_error_that_names_no_relation_does_not_blame_a_readable_log(dsn):
+    assert type(await damage_met(dsn, "do $$ begin raise io_error; end $$")) is StorageDamaged
+
+
+async def test_a_late_report_of_a_recreated_index_is_no_damage(server, caplog):
+    damage_files(server, flip_bits, "casts_name")
+    with psycopg.connect(server.dsn) as connection, pytest.raises(CORRUPTION) as corruption:
+        connection.execute("select * from casts")
+    for _ in range(2):
+        await repair(server.dsn, str(corruption.value))
+    assert [record.levelname for record in caplog.records] == ["CRITICAL"]
 
 
 async def test_an_index_of_a_damaged_log_table_reveals_that_damage(server):

@@ -116,7 +116,7 @@ def test_a_file_of_an_earlier_version_is_read_and_knows_no_hash(path: Path) -> N
 
 
 def test_another_nodes_file_is_refused(path: Path) -> None:
-    with pytest.raises(Amnesia, match="belongs to node 1"):
+    with pytest.raises(Amnesia, match="the data of node 1"):
         StateFile(path, 2)
 
 
