@@ -11,6 +11,11 @@ from ..ledger.store.vault import Vault
 from ..projections.engine.log_check import check_log
 from .config import HostFolder
 
+_LOST_PART = (
+    "the private part of entry {} is damaged or missing. First run `ballot host rebuild` and `ballot host backup`, "
+    "which end this alarm if the part was erased on purpose"
+)
+
 
 def find_damage(folder: HostFolder, dsn: str, snapshot: str) -> str:
     """Returns the first damage to the log in an exported snapshot, or "". Raises OSError, psycopg.Error.
@@ -37,4 +42,4 @@ async def _find_in_snapshot(dsn: str, vault: Vault, snapshot: str) -> str:
             if isinstance(cause := await diagnose(connection, error), LogDamaged):
                 return cause.finding
             raise
-    return f"the private part of entry {lost} is damaged or missing" if lost else ""
+    return _LOST_PART.format(lost) if lost else ""

@@ -59,8 +59,9 @@ BOOKKEEPING = (
     "ledger_projection",
     "ledger_version",
     "ledger_witness",
+    "registrar_keys",
 )
-"""These are in use during a rebuild. One that cannot be read is emptied first, and fills again."""
+"""A rebuild keeps these, unless they cannot be read. Then it empties them first, and they fill again."""
 
 REBUILDER_LOCK = 0x72656275696C64
 PATIENCE_S = 600.0

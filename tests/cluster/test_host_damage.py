@@ -1,4 +1,4 @@
-"""A single server whose disk is damaged keeps its sound backups, and a restore trusts only the log."""
+"""A single server whose disk is damaged mails the remedy and keeps its sound backups, and a restore trusts only the log."""
 
 import shutil
 from pathlib import Path
@@ -7,11 +7,14 @@ import psycopg
 import pytest
 
 from ballot.host.retention import records_in
-from ballot.host.servers import database, node_settings
+from ballot.host.servers import database, host_servers, node_settings
 from tests.support.club import VOTERS, sitting
-from tests.support.hosting import backup_key, needs_partners, outside_world, wait_until
+from tests.support.hosting import ADMIN, backup_key, needs_partners, outside_world, wait_until
+from tests.support.remedies import printed_command
+from tests.support.tampering import damage_files, flip_bits, zero
+from tests.support.waiting import PATIENCE_S
 
-ADA, *_ = VOTERS
+ADA, BOB, *_ = VOTERS
 
 pytestmark = [pytest.mark.cluster, needs_partners, pytest.mark.extended]
 
@@ -85,3 +88,70 @@ async def test_a_restore_decides_by_the_log_and_not_by_a_damaged_table(outside, 
     server.kill()
     report = outside.machine("new").ballot_host("restore", backup, "--yes", typed=backup_key(server.output.read_text()))
     assert '"Board" is cancelled' in report
+
+
+async def begin_election(outside, server):
+    async with sitting(outside, server) as club:
+        election = await club.open("Board")
+        await club.vote(ADA, election)
+    return election
+
+
+async def check_goes_on(outside, server, election):
+    async with sitting(outside, server) as club:
+        await club.vote(BOB, election)
+        assert await club.count(election) == 2
+
+
+def flip_offline(server, *relations):
+    server.stop()
+    with host_servers(server.folder, server.folder.config()) as servers:
+        damage_files(servers.postgres, flip_bits, *relations)
+
+
+def alarms(outside):
+    """Returns the first paragraph of each alarm mail."""
+    mails = [mail for mail in outside.mails(ADMIN) if "needs you" in mail["Subject"]]
+    return [mail.get_content().partition("\n\n")[0] for mail in mails]
+
+
+def alarm_of_failed_start(outside, server):
+    server.start()
+    assert server.process.wait(PATIENCE_S) == 1
+    server.process = None
+    [alarm] = alarms(outside)
+    return alarm
+
+
+async def test_damaged_indexes_stop_no_backup_and_no_vote_and_the_admin_is_told(outside, server):
+    election = await begin_election(outside, server)
+    flip_offline(server, "casts_name", "ledger_private_pkey", "ledger_tile_pkey", "ledger_signed_pkey")
+    server.ballot_host("backup")
+    server.run()
+    await check_goes_on(outside, server, election)
+    wait_until(lambda: alarms(outside))
+    [alarm] = alarms(outside)
+    assert alarm.startswith("The fault: the index ") and alarm.endswith("Nothing is lost. Check the disk")
+    assert not any(record.damage for record in records_in(server.folder.own_backups))
+
+
+async def test_the_mail_about_a_damaged_state_file_names_a_command_that_loses_nothing(outside, server):
+    election = await begin_election(outside, server)
+    server.stop()
+    zero(file := server.folder.path / "node1" / "state" / "state")
+    alarm = alarm_of_failed_start(outside, server)
+    assert alarm.startswith(f"The fault: {file} is damaged") and "backup" not in alarm
+    server.ballot_host(*printed_command(alarm, "host")[1:], typed="y\n")
+    server.run()
+    await check_goes_on(outside, server, election)
+
+
+async def test_the_mail_about_a_damaged_log_names_the_restore(outside, server):
+    await begin_election(outside, server)
+    backup = shutil.copy(server.ballot_host("backup").strip(), outside.folder)
+    flip_offline(server, "ledger_entry")
+    alarm = alarm_of_failed_start(outside, server)
+    assert alarm.startswith("The fault: this node's log is damaged in the table ledger_entry")
+    command = printed_command(alarm.partition("A single server")[2], "host")[1:]
+    key = backup_key(server.output.read_text())
+    assert "Restored" in outside.machine("new").ballot_host(*command, backup, "--yes", typed=key)

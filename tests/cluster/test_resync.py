@@ -20,6 +20,7 @@ from tests.support.ledgers import (
     submitted,
     wipe,
 )
+from tests.support.remedies import last_words
 from tests.support.tampering import tamper
 from tests.support.waiting import until
 
@@ -56,12 +57,6 @@ async def check_rejoined(cluster, node):
     await logs_agree(cluster.nodes)
     parts = [{at: part for at, part in private_parts(member).items() if at <= index} for member in cluster.nodes]
     assert parts[0] == parts[1] == parts[2]
-
-
-async def last_words(node):
-    node.start_ledger()
-    await until(lambda: not node.ledger_pid)
-    return node.log.read_text().splitlines()[-1]
 
 
 async def test_a_leader_with_a_gap_names_it_and_lets_another_node_serve_the_follower(cluster):

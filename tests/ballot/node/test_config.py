@@ -17,6 +17,7 @@ from tests.support.node_settings import COMPLETE, settings
 from tests.world.keys import long_key, node_key
 from tests.world.log import genesis
 
+NEVER_IDLE = {"options": "-c idle_session_timeout=0"}
 KEEPALIVES = {name: str(value) for name, value in POSTGRES_OPTIONS.items()}
 
 
@@ -141,14 +142,18 @@ def test_a_password_that_is_not_in_the_environment_comes_from_its_secret(passwor
     found = in_folders(
         passwords, DSN="host=db user=ballot", REDIS_URL="redis://cache:6379/0", SMTP_URL="smtp://user@mail:587"
     )
-    assert conninfo_to_dict(found.dsn) == KEEPALIVES | {"host": "db", "user": "ballot", "password": "p'w \\1"}
+    assert conninfo_to_dict(found.dsn) == KEEPALIVES | NEVER_IDLE | {
+        "host": "db",
+        "user": "ballot",
+        "password": "p'w \\1",
+    }
     assert found.redis_url == "redis://:r%3Aw%2F1@cache:6379/0"
     assert (found.smtp_url, found.smtp_password) == ("smtp://user@mail:587", "s@w")
 
 
 def test_a_password_in_the_environment_goes_before_the_secret(passwords: Path) -> None:
     found = in_folders(passwords)
-    assert conninfo_to_dict(found.dsn) == KEEPALIVES | conninfo_to_dict(COMPLETE["BALLOT_DSN"])
+    assert conninfo_to_dict(found.dsn) == KEEPALIVES | NEVER_IDLE | conninfo_to_dict(COMPLETE["BALLOT_DSN"])
     assert found.redis_url == COMPLETE["BALLOT_REDIS_URL"]
     assert found.smtp_url == COMPLETE["BALLOT_SMTP_URL"]
     nobody = "smtp+plain://mail:25"
