@@ -1,4 +1,4 @@
-"""A single server whose disk is damaged mails the remedy and keeps its sound backups, and a restore trusts only the log."""
+"""A single server with a damaged disk mails the remedy, and keeps its sound backups. A restore trusts only the log."""
 
 import shutil
 from pathlib import Path
