@@ -5,14 +5,14 @@ so damage to the file of a cached page shows only after the page was evicted, or
 """
 
 from collections.abc import Collection
-from typing import Any
+from decimal import Decimal
 
 from psycopg import errors
 
 from ....ledger.store.damage import CORRUPTION, IndexDamaged, StorageDamaged
 from ....ledger.store.diagnosis import damage_in, reason_of, relation_named
-from ...db.rows import Connection, column, select
-from .index_sums import THROUGH_INDEX, THROUGH_TABLE, Index
+from ...db.rows import Connection, select
+from .indexes import THROUGH_INDEX, THROUGH_TABLE, Index, escaped, list_indexes
 
 # The last column is false if the file of the TOAST index is gone, because even an empty index has one page.
 _TABLES = """
@@ -21,10 +21,6 @@ select oid::regclass::text, reltoastrelid::regclass::text, indexrelid::regclass:
 from pg_class left join pg_index on indrelid = reltoastrelid
 where relnamespace = quote_ident(current_schema())::regnamespace and relkind = 'r'
       and has_table_privilege(oid, 'select') order by relname"""
-_INDEXES = """
-select indexrelid::regclass::text, coalesce(pg_get_expr(indpred, indrelid), 'true'),
-       array(select pg_get_indexdef(indexrelid, position, false) from generate_series(1, indnkeyatts) as position)
-from pg_index where indrelid = %s::regclass and indisvalid order by 1"""
 _ONE_SNAPSHOT = "set transaction isolation level repeatable read"
 # A whole row is put together from all its values, so this also reads the long ones, through the TOAST index.
 _WHOLE_ROWS = "sum(pg_column_size(stored))"
@@ -38,29 +34,31 @@ class RelationCheck:
     def __init__(self, connection: Connection, recreated: Collection[str] = ()) -> None:
         self._connection = connection
         self._recreated = recreated
-        self.uncompared: list[str] = []  # The indexes that PostgreSQL would not use, such as an operator's hash index.
 
     async def damages(self) -> list[StorageDamaged]:
         """Lists the damage up to the first error in each table. No temporary table may hide a real one."""
         damages: list[StorageDamaged] = []
+        indexes = await list_indexes(self._connection)
         for table, toast, toast_index, has_toast_file in await select(self._connection, _TABLES):
             if not has_toast_file:
                 damages.append(IndexDamaged(toast_index, "its file is missing or empty"))
             else:
-                damages += await self._damages_of(table, toast, toast_index)
+                own_indexes = [index for index in indexes if index.table == table]
+                damages += await self._damages_of(table, own_indexes, toast, toast_index)
         return damages
 
-    async def _damages_of(self, table: str, toast: str, toast_index: str | None) -> list[StorageDamaged]:
-        indexes = [Index(table, *row) for row in await select(self._connection, _INDEXES, (table,))]
+    async def _damages_of(
+        self, table: str, indexes: list[Index], toast: str, toast_index: str | None
+    ) -> list[StorageDamaged]:
         damages: list[StorageDamaged] = []
         suspect = table
         try:
             async with self._connection.transaction():
-                expected = await self._read_table(table, indexes)
+                sums = await self._read_table(table, indexes)
                 await self._connection.execute(THROUGH_INDEX, prepare=False)
-                for index in indexes:
+                for index, table_sum in zip(indexes, sums, strict=True):
                     suspect = index.name
-                    if await self._differs(index, expected[index.name]):
+                    if await index.differs(self._connection, table_sum):
                         damages.append(IndexDamaged(index.name, "it does not match its table"))
         except _UNREADABLE as error:
             reason = reason_of(error)
@@ -72,21 +70,9 @@ class RelationCheck:
             damages.append(await damage_in(self._connection, suspect, reason))
         return damages
 
-    async def _read_table(self, table: str, indexes: list[Index]) -> dict[str, tuple[Any, ...]]:
-        """Begins a snapshot, reads the table once, and returns the sums that each index must give."""
+    async def _read_table(self, table: str, indexes: list[Index]) -> list[Decimal | None]:
+        """Begins a snapshot, reads the table once, and returns the sum that each index must give."""
         await self._connection.execute(f"{_ONE_SNAPSHOT}; {THROUGH_TABLE}", prepare=False)
-        expressions = ", ".join([*(index.table_sums for index in indexes), _WHOLE_ROWS])
-        [sums] = await select(self._connection, _escaped(f"select {expressions} from {table} as stored"))
-        return {index.name: sums[2 * position : 2 * position + 2] for position, index in enumerate(indexes)}
-
-    async def _differs(self, index: Index, expected: tuple[Any, ...]) -> bool:
-        query = _escaped(index.query)
-        if not index.is_used_by("\n".join(await column(self._connection, f"explain {query}"))):
-            self.uncompared.append(index.name)
-            return False
-        return await select(self._connection, query) != [expected]
-
-
-def _escaped(query: str) -> str:
-    """Keeps a percent sign in an index's definition from being taken for the place of a value."""
-    return query.replace("%", "%%")
+        expressions = ", ".join([*(index.table_sum for index in indexes), _WHOLE_ROWS])
+        [sums] = await select(self._connection, escaped(f"select {expressions} from {table} as stored"))
+        return list(sums[:-1])

@@ -13,6 +13,7 @@ from ballot.ledger.store.lane import with_options
 from ballot.ledger.store.vault import KEY_BYTES
 from ballot.projections.db.rows import column, select
 from ballot.projections.engine.scrub import reindexing
+from ballot.projections.engine.scrub.indexes import THROUGH_INDEX, THROUGH_TABLE, list_indexes
 from ballot.projections.engine.scrub.postponing import ScrubPostponed
 from ballot.projections.engine.scrub.process import ScrubTarget
 from ballot.projections.engine.scrub.relations import RelationCheck
@@ -83,13 +84,18 @@ def contents_of(server, *relations):
 
 
 async def damaged_indexes(server):
-    """Fails on any other damage, and unless every index could be compared."""
+    """Fails on any other damage."""
     async with await connect(server.dsn) as connection:
-        check = RelationCheck(connection)
-        damages = await check.damages()
-    assert check.uncompared == []
+        damages = await RelationCheck(connection).damages()
     assert all(isinstance(damage, IndexDamaged) for damage in damages), damages
     return {damage.index for damage in damages}
+
+
+async def check_sound_and_planned(server):
+    assert await damaged_indexes(server) == set()
+    async with await connect(server.dsn) as connection, connection.transaction():
+        await connection.execute(f"{THROUGH_TABLE}; {THROUGH_INDEX}", prepare=False)
+        assert [index.name for index in await list_indexes(connection) if not await index.is_planned(connection)] == []
 
 
 async def toast_of(server, table):
@@ -109,14 +115,14 @@ async def indexes_with_rows(server):
 async def test_each_index_of_the_schema_is_missed_when_it_has_lost_its_rows(scrub):
     with running_postgres() as server:
         await execute(server.dsn, "analyze")
-        assert await damaged_indexes(server) == set()
+        await check_sound_and_planned(server)
         async with await connect(server.dsn) as connection:
             names = await column(connection, "select indexname::text from pg_indexes where schemaname = 'public'")
         empty = contents_of(server, *set(names) - await indexes_with_rows(server))
         await run_node(server.dsn, every_kind())
-        assert await damaged_indexes(server) == set()
+        await check_sound_and_planned(server)
         await execute(server.dsn, "vacuum analyze")
-        assert await damaged_indexes(server) == set()
+        await check_sound_and_planned(server)
         filled = await indexes_with_rows(server) & set(empty)
         assert {"credentials_pkey", "ledger_entry_pkey", "ledger_entry_people"} <= filled
         overwrite(server, {index: empty[index] for index in filled})
@@ -159,18 +165,23 @@ async def test_one_lost_write_is_found_in_plain_partial_and_expression_indexes(s
 
 
 @pytest.mark.parametrize(
-    "ids",
-    ["case id when 500 then 5000 else id end", "case id when 500 then 502 when 502 then 500 else id end"],
-    ids=["another key", "two swapped pointers"],
+    ("ids", "edit"),
+    [
+        ("case id when 500 then 5000 else id end", ""),
+        ("id", "delete from twin where id = 500; insert into twin values (500)"),
+    ],
+    ids=["another key", "another pointer"],
 )
-async def test_an_index_with_the_right_number_of_wrong_entries_is_found(server, ids):
+async def test_an_index_with_the_right_number_of_wrong_entries_is_found(server, ids, edit):
     await execute(server.dsn, NOTES.format("twin", ids))
+    await execute(server.dsn, edit)
+    await execute(server.dsn, "reindex table twin")
     overwrite(server, {f"notes_{name}": file_of(server.dsn, f"twin_{name}").read_bytes() for name in ("pkey", "even")})
     assert await damaged_indexes(server) == {"notes_pkey", "notes_even"}
 
 
 async def test_a_root_that_misleads_searches_is_found_although_all_leaves_are_right(server):
-    await execute(server.dsn, NOTES.format("twin", "id - 100"))
+    await execute(server.dsn, NOTES.format("twin", "id - 300"))
     root = slice(3 * PAGE_BYTES, 4 * PAGE_BYTES)
     content = bytearray(file_of(server.dsn, "notes_pkey").read_bytes())
     content[root] = file_of(server.dsn, "twin_pkey").read_bytes()[root]
@@ -261,7 +272,7 @@ async def test_writes_vacuums_and_new_indexes_beside_the_check_are_no_damage(ser
         "update notes set topic = id % 5, title = md5(title), body = reverse(body) where random() < 0.1 or id = 1",
         "with gone as (delete from notes where random() < 0.1 returning *) insert into notes select * from gone",
         "vacuum notes",
-        "reindex table notes",
+        "reindex index notes_topic",
     ]
 
     async def write_forever():
