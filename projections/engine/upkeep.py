@@ -26,6 +26,7 @@ from .applied_view import UNKNOWN_KIND
 from .consistency import QUICK, THOROUGH, Sampler
 from .machine import BY_KEY
 from .rebuild import is_under_way, rebuild
+from .scrub.reindexing import recreate_damaged_indexes
 
 log = logging.getLogger("ballot.projections")
 
@@ -118,7 +119,10 @@ class TableWatch:
             [inherited] = await column(connection, "select inherited from ledger_projection")
             self._sampler = self._sampler or Sampler(self._vault, inherited)
             damage = await recorded_damage(connection)
-            if not damage and (finding := await self._sampler.contradiction(connection, depth)):
+            finding = "" if damage else await self._sampler.contradiction(connection, depth)
+            if finding and await recreate_damaged_indexes(self._dsn):  # The row may be missing only from an index.
+                finding = await self._sampler.contradiction(connection, depth)
+            if finding:
                 damage = StorageDamaged(finding)
                 await record_damage(connection, damage)
         return str(damage or "")

@@ -12,7 +12,9 @@ from ...db.rows import Connection, column, select
 SEARCHED_SHARE = 1 / 16
 """A search for every key would double the cost. This share still visits a leaf several times."""
 
-THROUGH_TABLE = "set local enable_seqscan = on; set local enable_indexscan = off; set local enable_bitmapscan = off"
+THROUGH_TABLE = """
+set local enable_seqscan = on; set local enable_indexscan = off; set local enable_bitmapscan = off;
+set local jit = off; set local max_parallel_workers_per_gather = 0"""
 # PostgreSQL has no hints. But if it may not sort, and pays for each filter, an index is the best way to its own rows.
 THROUGH_INDEX = """
 set local enable_seqscan = off; set local enable_indexscan = on; set local enable_sort = off;

@@ -1,12 +1,29 @@
-"""Recreates the damaged indexes that a scan finds, and scans again."""
+"""Recreates the indexes that do not pass the check of the relations."""
+
+from contextlib import suppress
 
 import psycopg
 from msgspec.structs import replace
 
+from ....ledger.store.connections import connect_patiently
 from ....ledger.store.damage import IndexDamaged, StorageDamaged
 from ....ledger.store.indexes import recreate_index
 from .outcome import ScrubOutcome, outcome_of
 from .process import ScrubTarget, scan_in_child
+from .relations import RelationCheck
+
+
+async def recreate_damaged_indexes(dsn: str) -> bool:
+    """Checks all indexes outside a pass, and tells whether one was recreated. Other damage is left to the caller."""
+    has_recreated = False
+    with suppress(StorageDamaged, TimeoutError, psycopg.Error):
+        async with await connect_patiently(dsn) as connection:
+            damages = await RelationCheck(connection).damages()
+        for damage in damages:
+            if isinstance(damage, IndexDamaged):
+                await recreate_index(dsn, damage)
+                has_recreated = True
+    return has_recreated
 
 
 async def scan_and_reindex(target: ScrubTarget) -> ScrubOutcome:
