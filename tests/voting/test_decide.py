@@ -37,12 +37,13 @@ drafted, opened, voted, closed, published, tallied = (
 
 
 # -- asking again
+AFTER_A_RECOVERY = {c.CancelInterrupted, c.PauseElection, c.ResumeElection, c.CancelPaused, c.CastSignedIn}
 
 
 def test_the_same_command_again_is_the_same_entry() -> None:
     """At once and at the end: a retry is neither refused nor recorded twice. Of casts the trace is erased."""
     made, commands = Ledger(), everything()
-    assert {type(command) for command in commands} == set(DECISIONS) - {c.CancelInterrupted}
+    assert {type(command) for command in commands} == set(DECISIONS) - AFTER_A_RECOVERY
     index: dict[int, int] = {}
     for number, command in enumerate(commands):
         accepted(made, command)

@@ -14,6 +14,7 @@ from tests.world.courses import everything, identity_enrolled
 from tests.world.life import Ledger, Life, stuff
 from tests.world.log import chain, genesis
 from tests.world.mixnet import interrupted
+from tests.world.paused import resumed_log
 from tests.world.rounds import Rounds, motion, office, runoff_log
 
 LIFE, OTHER = Life(), Life("other")
@@ -35,7 +36,13 @@ def whole() -> list[Entry]:
     board = office("Who?", "Ada Bo", seats=2, ties="open", terms=["2 years", "1 year"])
     tied.rule(tied.hold([board], ["Ada", "Bo"]), "conceded", "Ada")
     rulings = [ruled.entries[-1], tied.entries[-1]]
-    return [*made.entries[1:], *rulings, interrupted().entries[-1], *runoff_log().entries[-2:]]
+    return [
+        *made.entries[1:],
+        *rulings,
+        interrupted().entries[-1],
+        *runoff_log().entries[-2:],
+        *resumed_log().entries[-9:],
+    ]
 
 
 WHOLE = whole()

@@ -26,6 +26,7 @@ from tests.support.attacks.named import NAMED_ATTACKS
 from tests.support.attacks.next_vote import NEXT_VOTE_ATTACKS
 from tests.support.attacks.outside import OUTSIDE as OUTSIDE
 from tests.support.attacks.paper import PAPER_ATTACKS
+from tests.support.attacks.pauses import PAUSE_ATTACKS
 from tests.support.attacks.proxies import PROXY_ATTACKS
 from tests.support.attacks.rounds import ROUND_ATTACKS
 from tests.support.attacks.rulings import RULING_ATTACKS
@@ -47,5 +48,5 @@ INSIDER |= MIXNET_ATTACKS
 INSIDER |= WAITING_ATTACKS | NEXT_VOTE_ATTACKS
 INSIDER |= NAMED_ATTACKS
 INSIDER |= RULING_ATTACKS | ROUND_ATTACKS
-INSIDER |= FORK_ATTACKS
+INSIDER |= FORK_ATTACKS | PAUSE_ATTACKS
 ATTACKS: dict[str, Attack] = FILE | INSIDER
