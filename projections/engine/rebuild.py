@@ -60,8 +60,9 @@ BOOKKEEPING = (
     "ledger_version",
     "ledger_witness",
     "registrar_keys",
+    "derived",
 )
-"""A rebuild keeps these, unless they cannot be read. Then it empties them first, and they fill again."""
+"""These stay in use during a replay. One that cannot be read is emptied first, and fills again."""
 
 REBUILDER_LOCK = 0x72656275696C64
 PATIENCE_S = 600.0

@@ -10,7 +10,7 @@ from psycopg.conninfo import make_conninfo
 
 from ballot.ledger.errors import Unavailable
 from ballot.ledger.format.base64url import b64
-from ballot.projections.engine.rebuild import BOOKKEEPING
+from ballot.ledger.store.diagnosis import LOG_TABLES
 from tests.support.api.stored import query
 from tests.support.ledgers import answers, refused, scrub, status
 from tests.support.remedies import carry_out, last_words
@@ -92,6 +92,7 @@ async def test_the_indexes_of_the_log_are_recreated_too(server, node):
     assert (await scrub(node))["findings"] == []
 
 
+@pytest.mark.extended
 async def test_an_index_that_a_page_meets_is_recreated_while_the_node_runs(server, node):
     election = await Election.begin(server)
     await harm_offline(node, flip_bits, "derived_pkey")
@@ -127,10 +128,11 @@ async def test_the_missing_file_of_a_table_names_the_rebuild(server, node):
 
 
 @pytest.mark.extended
-async def test_a_rebuild_replaces_the_tables_that_it_uses_itself(server, node):
+async def test_a_rebuild_replaces_every_table_outside_the_log(server, node):
     await (await Election.begin(server)).check_goes_on()
     election = await Election.begin(server)
-    await harm_offline(node, Path.unlink, *BOOKKEEPING, "ledger_tile")
+    tables = {name for (name,) in query(node, "select tablename from pg_tables where schemaname = 'public'")}
+    await harm_offline(node, Path.unlink, *tables - LOG_TABLES)
     alarm = await last_words(node)
     assert "backup" not in alarm
     assert "may lack rows" not in await carry_out(node, alarm)
@@ -139,6 +141,7 @@ async def test_a_rebuild_replaces_the_tables_that_it_uses_itself(server, node):
     assert (await scrub(node))["findings"] == []
 
 
+@pytest.mark.extended
 async def test_a_lost_record_of_an_erasure_names_the_rebuild(server, node):
     await (await Election.begin(server)).check_goes_on()
     await server.settled()
@@ -167,6 +170,7 @@ async def test_a_damaged_state_file_is_replaced_if_the_log_is_whole_and_no_copy(
     await election.check_goes_on()
 
 
+@pytest.mark.extended
 async def test_an_empty_state_file_gives_a_warning(server, node):
     warning = "the state file is missing or empty"
     node.kill_ledger()
@@ -177,6 +181,7 @@ async def test_an_empty_state_file_gives_a_warning(server, node):
     assert warning in node.log.read_text()
 
 
+@pytest.mark.extended
 async def test_postgres_ends_no_session_of_a_node_for_being_idle(server, node):
     superuser = make_conninfo(node.postgres.dsn, user="postgres")
     with psycopg.connect(superuser, autocommit=True) as connection:

@@ -63,7 +63,7 @@ async def test_an_index_is_recreated_and_a_derived_table_asks_for_a_rebuild(serv
 def test_every_table_has_a_remedy(dsn):
     with psycopg.connect(dsn) as connection:
         tables = {name for (name,) in connection.execute("select tablename from pg_tables where schemaname = 'public'")}
-    assert tables - LOG_TABLES == {*FOLDED, *SUMS, *BOOKKEEPING, "derived"}
+    assert tables - LOG_TABLES == {*FOLDED, *SUMS, *BOOKKEEPING}
 
 
 async def test_an_error_that_names_no_relation_does_not_blame_a_readable_log(dsn):
