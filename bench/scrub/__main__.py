@@ -8,6 +8,7 @@ from concurrent.futures import ProcessPoolExecutor
 from functools import partial
 from multiprocessing import get_context
 from pathlib import Path
+from statistics import median_low
 from tempfile import gettempdir
 from unittest.mock import patch
 
@@ -40,15 +41,16 @@ AT_ONCE = 50
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.option("--lengths", default="10000,100000", show_default=True, callback=numbers, help="Entries of the logs.")
 @click.option("--live", default=20_000, show_default=True, help="Entries of the cluster that takes ballots.")
+@click.option("--pairs", default=3, show_default=True, help="Passes with and without the check of the relations.")
 @click.option(
     "--folder", type=click.Path(file_okay=False, path_type=Path), help="Keep the logs there, and use them again."
 )
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON document.")
 @goals.option
-def main(lengths: list[int], live: int, folder: Path | None, as_json: bool, check: bool) -> None:
+def main(lengths: list[int], live: int, pairs: int, folder: Path | None, as_json: bool, check: bool) -> None:
     """Scrub the logs of `bench.rebuild`, and logs of accounts. Then scrub three nodes while ballots are cast."""
-    rows = [measure_pass(partial(store_log, export=export)) for export in exports(lengths, folder)]
-    accounts = [measure_pass(partial(store_accounts, vault=VAULT, length=length)) for length in lengths]
+    rows = [measure_pass(partial(store_log, export=export), pairs) for export in exports(lengths, folder)]
+    accounts = [measure_pass(partial(store_accounts, vault=VAULT, length=length), pairs) for length in lengths]
     waits = measure_waits(live)
     show({"a pass of the scrub": rows, "with private parts": accounts, "ballots during a pass": [waits]}, as_json)
     if check:
@@ -62,15 +64,20 @@ def main(lengths: list[int], live: int, folder: Path | None, as_json: bool, chec
         )
 
 
-def measure_pass(store: Callable[[str], None]) -> Row:
-    """Measures a pass over the log that `store(dsn)` writes, and compares it with one that checks no relations."""
+def measure_pass(store: Callable[[str], None], pairs: int) -> Row:
+    """Returns the medians of passes over the log that `store(dsn)` writes, each after one that checks no relations."""
     with running_postgres() as postgres:
         store(postgres.dsn)
         run_rebuild(postgres.dsn)
         with psycopg.connect(postgres.dsn, autocommit=True) as connection:
             connection.execute("vacuum analyze")  # Or autovacuum would count towards one of the passes.
-        replay_s = _measure_scan(postgres, _scan_without_relations)["cpu_s"]
-        row = _measure_scan(postgres, _scan)
+        rows = [_measure_pair(postgres) for _ in range(pairs)]
+    return {name: median_low(row[name] for row in rows) for name in rows[0]}
+
+
+def _measure_pair(postgres: EmbeddedPostgres) -> Row:
+    replay_s = _measure_scan(postgres, _scan_without_relations)["cpu_s"]
+    row = _measure_scan(postgres, _scan)
     return row | {"without_relations_s": replay_s, "ratio": row["cpu_s"] / replay_s}
 
 

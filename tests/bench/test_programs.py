@@ -29,7 +29,7 @@ WITH_SERVERS = {
     "meeting.business": ("--members", "3", "--items", "6"),
     "rebuild": ("--lengths", "200,400"),
     "roll": ("--lines", "200"),
-    "scrub": ("--lengths", "200,400", "--live", "100"),
+    "scrub": ("--lengths", "200,400", "--live", "100", "--pairs", "1"),
     "stalls": ("--sizes", "300", "--earlier", "2"),
     "ledger": (
         "--clients",
