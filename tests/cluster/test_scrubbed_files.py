@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from tests.support.drafting import Committee, question, winners
-from tests.support.ledgers import ballot_at, scrub
+from tests.support.ledgers import ballot_at, scrub, status
 from tests.support.tampering import file_of
 from tests.support.town import running_town
 from tests.support.waiting import until
@@ -44,6 +44,7 @@ async def test_an_index_that_lost_writes_is_recreated_and_voting_goes_on(server,
     await count_a_vote(server)
     await asyncio.to_thread(overwrite, server, file, earlier)
     assert (await scrub(node))["findings"] == []
+    assert "the node has recreated it" in (await status(node)).alerts["index"]
     assert file_of(node.settings.dsn, index) != file
     await count_a_vote(server)
 
@@ -56,7 +57,8 @@ async def test_a_missing_file_raises_the_alarm_at_once_and_its_remedy_works(serv
     assert "`ballot node rebuild`" in finding
 
     async def monitor_fails():
-        return (await server.ask("GET", "/api/_diag/monitor")).status == 503
+        answers = [await server.ask("GET", f"/api/_diag/{route}") for route in ("monitor", "ready")]
+        return all(answer.status == 503 for answer in answers)
 
     await until(monitor_fails)
     exit_status, output = await ballot_at(node, "node", "rebuild")

@@ -185,5 +185,6 @@ class Scrubber:
             self._record = replace(self._record, findings=outcome.findings)
         await store_outcome(self._target.dsn, outcome)
         self._record = await load_record(self._target.dsn)
+        await self._node.repairs.refresh()  # It raises the alert about a recreated index.
         self._canary = outcome.canary
         log.info("scrubbed", extra={"index": outcome.index, "seconds": round(monotonic() - self._began_at, 1)})

@@ -13,6 +13,7 @@ from ballot.ledger.store.purge import purge
 from ballot.projections.db.rows import column
 from ballot.projections.engine.rebuild import FOLDED, SUMS, Rebuild, rebuild
 from ballot.projections.engine.scrub.comparison import SUM_QUERIES, TableComparison
+from ballot.projections.engine.scrub.indexes import Index
 from ballot.projections.engine.scrub.outcome import ScrubOutcome
 from ballot.projections.engine.scrub.postponing import ScrubPostponed
 from ballot.projections.engine.scrub.scan import scan
@@ -130,7 +131,9 @@ async def test_inherited_tables_are_only_suspect(dsn):
     assert await scrub(dsn) == ScrubOutcome(len(one_election()), suspect_tables=["known_keys"], canary=True)
 
 
-@pytest.mark.parametrize("moment", [(ScratchTables, "apply"), (TableComparison, "differing_tables")])
+@pytest.mark.parametrize(
+    "moment", [(Index, "differs"), (ScratchTables, "apply"), (TableComparison, "differing_tables")]
+)
 async def test_entries_and_erasures_during_a_pass_are_no_damage(dsn, monkeypatch, moment):
     await run_node(dsn, every_kind()[: next(entry.index for entry in every_kind() if entry.kind == "BallotCast")])
     interrupt(monkeypatch, *moment, lambda: run_node(dsn, every_kind()))
@@ -145,8 +148,9 @@ async def test_the_tables_are_clean_right_before_and_after_each_erasure(dsn):
             assert await scrub(dsn) == ScrubOutcome(last, canary=True)
 
 
+@pytest.mark.parametrize("moment", [(Index, "differs"), (TableComparison, "notices_canary")])
 @pytest.mark.parametrize("work", ["purge", "rebuild"])
-async def test_a_pass_gives_way_and_leaves_no_copy(dsn, monkeypatch, work):
+async def test_a_pass_gives_way_and_leaves_no_copy(dsn, monkeypatch, work, moment):
     async def maintain():
         assert await (purge(dsn, ["casts"], DISK) if work == "purge" else rebuild(dsn, VAULT, quietly))
         async with await connect(dsn) as connection:
@@ -154,7 +158,7 @@ async def test_a_pass_gives_way_and_leaves_no_copy(dsn, monkeypatch, work):
 
     await run_node(dsn, one_election())
     await execute(dsn, "delete from ledger_cleared; insert into ledger_cleared values ('casts', 5)")
-    interrupt(monkeypatch, TableComparison, "notices_canary", maintain)
+    interrupt(monkeypatch, *moment, maintain)
     with pytest.raises(ScrubPostponed, match="gave way"):
         await scrub(dsn)
     assert (await scrub(dsn)).findings == []
@@ -191,3 +195,14 @@ async def test_tables_that_a_newer_version_has_migrated_are_not_judged(dsn):
             await scrub(dsn)
     finally:
         await execute(dsn, "delete from schema_migration where name = 'newer'")
+
+
+async def test_an_error_that_a_migration_causes_during_a_pass_is_no_finding(dsn, monkeypatch):
+    migration = "insert into schema_migration values ('newer'); alter table roll rename voter to member"
+    await run_node(dsn, one_election())
+    interrupt(monkeypatch, Index, "differs", lambda: execute(dsn, migration))
+    try:
+        with pytest.raises(ScrubPostponed, match="another version"):
+            await scrub(dsn)
+    finally:
+        await execute(dsn, "delete from schema_migration where name = 'newer'; alter table roll rename member to voter")

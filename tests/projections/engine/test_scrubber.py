@@ -29,6 +29,7 @@ async def scrubbing(dsn, monkeypatch, **constants):
     tasks = []
     node = SimpleNamespace(
         parts=AsyncMock(find_withheld=AsyncMock(return_value=0)),
+        repairs=AsyncMock(),
         alerts={},
         answers={},
         spawn=tasks.append,

@@ -17,6 +17,7 @@ CLEAN = ScrubOutcome(7)
 def node(monkeypatch):
     """Node 2, which follows node 1. `tasks` has what was spawned on it, and `now_s` is its clock."""
     stand_in = Mock(alerts={}, answers={}, tasks=[], now_s=1000.0, transport=AsyncMock(), parts=AsyncMock())
+    stand_in.repairs = AsyncMock()
     stand_in.spawn = stand_in.tasks.append
     stand_in.settings.node = 2
     stand_in.core.leader = 1
