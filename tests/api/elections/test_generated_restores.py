@@ -136,7 +136,7 @@ class Club:
 
     async def withdraw(self):
         if standing := sorted(set(WITHDRAWING) - self.facts.withdrawn):
-            await self.organiser.withdraw(self.election, 0, standing[0])
+            await self.organiser.withdraw_candidate(self.election, 0, standing[0])
             self.facts.withdrawn.add(standing[0])
 
     # -- the members
