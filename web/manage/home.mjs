@@ -11,7 +11,15 @@ import { Component } from "./parts/component.mjs";
 import { electionList } from "./parts/election-list.mjs";
 import { wasInvited } from "./parts/invitations.mjs";
 import { kept } from "./parts/keep.mjs";
-import { awaitsTicks, hasEverybodyVoted, holdsTheOnlyKey, isDeleted, nextStep, votesIn } from "./parts/next.mjs";
+import {
+  awaitsTicks,
+  hasEverybodyVoted,
+  holdsTheOnlyKey,
+  isDeleted,
+  isPaused,
+  nextStep,
+  votesIn,
+} from "./parts/next.mjs";
 import { address, NEW } from "./parts/route.mjs";
 import { mayDraft } from "./parts/stages.mjs";
 
@@ -113,6 +121,7 @@ function taskOf(election, isUninvited) {
   if (election.count_waits_for === "organiser") return due("count.start");
   if (keys) return due(holdsTheOnlyKey(election) ? "own.count" : "overview.keys");
   if (status !== "open") return undefined;
+  if (isPaused(election)) return due("next.decide");
   if (isUninvited) return due("live.invitation");
   if (hasEverybodyVoted(election)) return due("live.close");
   const endsSoon = closes && Date.parse(closes) - Date.now() < REMIND_WITHIN_MS;
@@ -125,6 +134,7 @@ function electionEntry(election, isUninvited) {
   const entry = { title, href: address(id, screen), task: taskOf(election, isUninvited) };
   const count = votesIn(election);
   const turnout = { count, roll, text: t("overview.voted", { count, roll }) };
+  if (isPaused(election)) return { ...entry, text: t(key), turnout };
   if (status === "open") return { ...entry, text: closing(election), turnout };
   if (status === "tallied") return { ...entry, text: t("status.voted", { count, roll }) };
   if (status === "draft") return { ...entry, text: `${t("status.draft")}. ${t(key, values)}` };

@@ -109,6 +109,7 @@
  * @property {"none" | "optional" | "required"} trustees Whether people hold its keys.
  * @property {boolean} [takesTurns] Its trustees make the key together and take turns in the count. A second round uses
  *   the key of the first.
+ * @property {boolean} [hasCredentials] A ballot comes without a login, unless the vote was resumed after a restore.
  * @property {Trust} trust
  *
  * @typedef {object} Trust Whom a vote has to trust, as keys of messages.

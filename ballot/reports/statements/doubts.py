@@ -34,6 +34,8 @@ def doubt_statements(record: ResultRecord, number: int) -> Iterator[ResultStatem
         influence = record.basis_of(number).unfinished
         if influence == "possible":
             yield state("warning", "doubt", phrase("decision.unfinished", count=count))
+        elif record.poll.lost_periods:  # The restore has kept these voters from finishing.
+            yield state("warning", "doubt", phrase("decision.unfinished.count", count=count), effect_of(influence))
         else:
             yield state("figure", "trust", phrase("decision.unfinished.count", count=count), effect_of(influence))
 

@@ -31,6 +31,8 @@ export function* doubtStatements(record, number) {
   if (!count) return;
   const influence = basis?.[number]?.unfinished ?? "unknown";
   if (influence === "possible") yield state("warning", "doubt", phrase("decision.unfinished", { count }));
+  else if (poll?.lost_periods?.length)
+    yield state("warning", "doubt", phrase("decision.unfinished.count", { count }), effectOf(influence));
   else yield state("figure", "trust", phrase("decision.unfinished.count", { count }), effectOf(influence));
 }
 

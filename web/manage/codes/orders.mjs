@@ -10,6 +10,7 @@ import { merging } from "./merging.mjs";
 /**
  * What is signed, by the name of the route. It is made from the request, and never from what a node says.
  * Only a late voter's class comes from the definition. The nodes refuse an order for any other class.
+ * Likewise, a resumption names the pause that the node shows.
  */
 const ACTS = {
   open: ({ eid }) => orders.opening(unbase64url(eid)),
@@ -19,6 +20,7 @@ const ACTS = {
   notice: ({ text }) => orders.noticing(tidy(text)),
   withdraw: ({ question, name, undo }) => orders.withdrawing(question, name, undo),
   statement: ({ question, name, text }) => orders.addingStatement(question, name, tidy(text)),
+  resume: (_, { pause }) => orders.resuming(unbase64url(pause.hash)),
   close: () => orders.CLOSING,
   "paper/voters": ({ voters, undo }) => orders.ticking(voters.map(unbase64url), undo),
   "paper/ballots": ({ batches }) => orders.enteringPaper(paperDigest(batches)),
@@ -29,7 +31,7 @@ const ACTS = {
   annul: ({ reason }) => orders.annulling(tidy(reason)),
   rulings: (ruling) => orders.ruling({ ...ruling, reason: tidy(ruling.reason) }),
   "rulings/take-back": ({ number, reason }) => orders.takingRulingBack(number, tidy(reason)),
-  roll: ({ voters }, definition) =>
+  roll: ({ voters }, { definition }) =>
     orders.adding(voters.map(merging(readDefinition(unbase64url(definition)))).map(added)),
   remove: ({ voter }) => orders.removing(unbase64url(voter)),
   codes: ({ codes }) => orders.givingCodes(codes.map(({ voter, key }) => [unbase64url(voter), unbase64url(key)])),
@@ -59,14 +61,12 @@ export async function orderFor(desk, election, name, body) {
 export async function ordersFor(desk, { id }, requests) {
   const key = await desk.codes.key();
   // Read now: a deputy may have signed one since this screen was opened.
-  const {
-    orders: { number, hash },
-    definition,
-  } = await api.get(`/api/elections/${id}`);
+  const election = await api.get(`/api/elections/${id}`);
+  const { number, hash } = election.orders;
   const signed = [];
   for (const [name, body] of requests) {
     const newest = signed.length ? orders.asNewest(signed.at(-1)) : { number, hash: unbase64url(hash) };
-    signed.push(await orders.signOrder(key, unbase64url(id), ACTS[name](body, definition), newest));
+    signed.push(await orders.signOrder(key, unbase64url(id), ACTS[name](body, election), newest));
   }
   return signed.map((order) => base64url(order));
 }

@@ -11,10 +11,14 @@ import { fromField, isSkipped, toField, zone } from "../parts/clock.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { Dialog } from "../parts/dialog.mjs";
 import { Form } from "../parts/form.mjs";
-import { hasEverybodyVoted, isRunning } from "../parts/next.mjs";
+import { hasEverybodyVoted, isRunning, phaseOf } from "../parts/next.mjs";
 import { readSecrecy, secrecyNotice } from "../parts/secrecy.mjs";
+import { earliestClose } from "./pause.mjs";
 
 const DAY_MS = 86_400_000;
+
+/** @param {import("../desk.mjs").Election} election */
+const hasEverybodyBegun = ({ issued, on_paper: onPaper, roll_size: roll }) => issued + onPaper >= roll;
 
 /** The message that says what follows. @param {{paper?: boolean, on_paper?: number, count_waits?: boolean}} election */
 function afterClosing({ paper, on_paper: onPaper, count_waits: countWaits }) {
@@ -51,7 +55,8 @@ export class Deadline {
     const resultMail = this.#offersResultMail ? box : nothing;
     if (isObserver || !isRunning(election)) return resultMail;
     // Once everybody has voted, closing is the dashboard's main button.
-    const offersClosing = election.status === "open" && !hasEverybodyVoted(election);
+    const mayClose = phaseOf(election) === "open" && (!earliestClose(election) || hasEverybodyBegun(election));
+    const offersClosing = mayClose && !hasEverybodyVoted(election);
     const content = html`${election.closes_at ? this.#moving() : nothing}
       ${offersClosing ? html`<p>${this.closeButton("plain")}</p>` : nothing} ${resultMail}`;
     if (!election.closes_at && !offersClosing) return resultMail;

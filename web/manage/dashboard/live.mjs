@@ -17,7 +17,7 @@ import { eventsOf } from "../parts/events.mjs";
 import { electionActions, screenTitle } from "../parts/frame.mjs";
 import { scheduleResultMail } from "../parts/invitations.mjs";
 import { Report } from "../parts/mail.mjs";
-import { awaitsTicks, hasEverybodyVoted, isRunning } from "../parts/next.mjs";
+import { awaitsTicks, hasEverybodyVoted, isPaused, isRunning, phaseOf } from "../parts/next.mjs";
 import { mayDraft } from "../parts/stages.mjs";
 import { takesTurns } from "../parts/trustee-keys.mjs";
 import { heldCount, isCountHeld } from "../result/count-wait.mjs";
@@ -26,13 +26,14 @@ import { Quorums } from "../roll/quorum.mjs";
 import { Corrections } from "./corrections.mjs";
 import { Deadline } from "./deadline.mjs";
 import { figures } from "./figures.mjs";
+import { pausePanel } from "./pause.mjs";
 import { Reminders } from "./reminders.mjs";
 
 /** @typedef {import("#api").Schemas["ElectionView"]} Election */
 
 /** No event tells what a colleague has corrected, or done toward the count. */
 const CORRECTED = ["opens_at", "closes_at", "notice", "withdrawn", "statements", "corrections"];
-const POLLED = [...CORRECTED, "awaits_paper", "count_waits_for"];
+const POLLED = [...CORRECTED, "awaits_paper", "count_waits_for", "after_restore", "pause", "backup_until"];
 
 /** @param {Election} election */
 const waitsForTrustees = ({ status, trustees, count_waits_for: reason }) =>
@@ -136,9 +137,10 @@ export class Screen extends Component {
     const { election } = desk;
     const report = this.mail.view();
     return html`<div class="dashboard">
-      ${screenTitle(desk, t(`live.${election.status}`))} ${restoreNotice(election)}
+      ${screenTitle(desk, t(`live.${phaseOf(election)}`))} ${restoreNotice(election)}
       ${lostKeys(election)} ${waitsForTrustees(election) ? this.#trustees() : nothing} ${this.corrections.outcome()}
       ${this.#ordered && isRunning(election) ? notice({ kind: "good", text: t(this.#ordered) }) : nothing} ${desk.problems()}
+      ${pausePanel(desk, () => this.deadline.dialog.open())}
       <div class="with-side">
         <div class="stack">${this.#turnout()} ${lettersNote(desk)}</div>
         <div class="side stack">${this.#actions()}</div>
@@ -188,6 +190,7 @@ export class Screen extends Component {
       return mayDraft() && !isObserver ? go("live.again", election.eid ? "reissue" : "copy") : nothing;
     if (!isRunning(election)) return go("live.results", "results");
     if (isObserver) return html`<p class="soft">${t("committee.observing")}</p>`;
+    if (isPaused(election)) return nothing;
     if (hasEverybodyVoted(election)) return html`<p>${t("live.everybody")}</p> ${this.deadline.closeButton("main")}`;
     if (!desk.mails) return nothing;
     if (!this.mail.count({ kind: "invitation" })) return this.#mailButton("invitation");

@@ -5,7 +5,7 @@ import { asWritten } from "../../ui/components.mjs";
 import { backLink, tabs } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { isDeleted, votesIn } from "./next.mjs";
+import { isDeleted, phaseOf, votesIn } from "./next.mjs";
 import { address, readRoute } from "./route.mjs";
 import { electionTabs, mayDraft } from "./stages.mjs";
 import { meetingTabs } from "./tabs.mjs";
@@ -96,7 +96,7 @@ function electionStatus(election, results) {
   const ended = status === "tallied" && results?.ended;
   const time = ended ? t("status.ended", { time: moment(ended, election) }) : timeOf(election);
   const isFinal = ended && results.final && !results.disputed && !results.decision?.some(({ tie }) => tie);
-  const state = isDeleted(election) ? "deleted" : isFinal ? "final" : status;
+  const state = isDeleted(election) ? "deleted" : isFinal ? "final" : phaseOf(election);
   const text = [hasVotes && turnout, time].filter(Boolean).join(" ");
   return { tag: t(`status.${state}`), isGood: status === "tallied", text };
 }

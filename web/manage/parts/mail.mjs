@@ -18,9 +18,10 @@ const KINDS = [
   "decision",
   "conclusion",
   "cancellation",
+  "resumption",
 ];
 /** The kinds that go out again with each order. */
-const REPEATED = ["reminder", "dates", "notice", "decision", "conclusion"];
+const REPEATED = ["reminder", "dates", "notice", "decision", "conclusion", "resumption"];
 const STATES = ["sent", "queued", "sending", "deferred", "bounced", "unknown"];
 const LOST = ["bounced", "unknown"];
 const MOVING = ["queued", "sending"];

@@ -17,11 +17,18 @@ export const holdsTheOnlyKey = ({ trustees, scheme, meeting, seat }) =>
 /** Whether voting has not ended yet. @param {{status: string}} election */
 export const isRunning = ({ status }) => ["scheduled", "open"].includes(status);
 
+/** Whether it waits for the organiser's decision after a restore. @param {{after_restore?: string | null}} election */
+export const isPaused = ({ after_restore: effect }) => effect === "paused";
+
+/** Its status, or "paused". @param {{status: string, after_restore?: string | null}} election */
+export const phaseOf = (election) => (isPaused(election) ? "paused" : election.status);
+
 /** Online and on paper. @param {{cast: number, on_paper?: number}} election */
 export const votesIn = ({ cast, on_paper: onPaper = 0 }) => cast + onPaper;
 
-/** @param {{status: string, cast: number, roll_size: number}} election */
-export const hasEverybodyVoted = (election) => election.status === "open" && votesIn(election) >= election.roll_size;
+/** @param {{status: string, cast: number, roll_size: number, after_restore?: string | null}} election */
+export const hasEverybodyVoted = (election) =>
+  election.status === "open" && !isPaused(election) && votesIn(election) >= election.roll_size;
 
 /** The log forgets nothing: a deleted draft stays in it as cancelled. @param {import("#api").Schemas["ElectionView"]} election */
 export const isDeleted = ({ status, eid, concluded }) => status === "cancelled" && !eid && !concluded;
@@ -108,6 +115,7 @@ export function nextStep(election, moment) {
     case "scheduled":
       return { screen: "live", key: "next.scheduled", values: { time: moment(election.opens_at, election) } };
     case "open":
+      if (isPaused(election)) return { kind: "warn", screen: "live", key: "next.paused" };
       return { screen: "live", key: "next.live", values: { count: votesIn(election), roll } };
     case "tallied":
       return { kind: "good", screen: "results", key: "next.results" };

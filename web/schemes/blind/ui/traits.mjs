@@ -6,6 +6,7 @@
 /** @type {SchemeTraits} */
 export const TRAITS = {
   trustees: "optional",
+  hasCredentials: true,
   trust: {
     sentences: (signIn) => [`e.way.${signIn}`],
     limits: ["check.cannot.pressure"],
