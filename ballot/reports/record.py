@@ -4,7 +4,8 @@ A node loads it in `projections/results/results.py`, a command reads it from the
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from datetime import datetime
+from contextlib import suppress
+from datetime import UTC, datetime, tzinfo
 from typing import Annotated
 
 import msgspec
@@ -17,7 +18,8 @@ from ..voting.counting.outcome import QuestionOutcome, outcomes_of
 from ..voting.counting.result_types import CountDocument
 from ..voting.counting.seat_rules import candidates_of
 from ..voting.definitions.definition import decode_definition
-from ..voting.definitions.moment import to_time
+from ..voting.definitions.document import MAX_INTEGER
+from ..voting.definitions.moment import to_time, zone_of
 from ..voting.definitions.question import Question
 from ..voting.definitions.unopposed import vacancies_in
 from ..voting.descriptions import doc
@@ -58,11 +60,10 @@ class RulingView(msgspec.Struct, frozen=True):
 
 
 class LostPeriod(msgspec.Struct, frozen=True):
-    """What happened in an election between its backup and the restore is lost."""
+    """What happened in an election between its backup and the restore is lost. The times are in its own zone."""
 
-    since: datetime | None
-    until: datetime | None
-    time_zone: Annotated[str, doc("The election's, in which these times are stated.")] = "UTC"
+    since: datetime
+    until: datetime
 
 
 class PollFacts(msgspec.Struct, frozen=True):
@@ -156,13 +157,16 @@ class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
 
 def lost_periods(election: t.Election, outages: Sequence[Outage]) -> list[LostPeriod]:
     """Returns one for each recovery during the election, if a restore has ever paused it."""
-    if not (election.paused_at and election.draft):
+    if not election.paused_at:
         return []
-    zone = decode_draft(election.draft).time_zone or "UTC"
-    return [
-        LostPeriod(to_time(outage.since_us), to_time(outage.until_us), zone)
-        for outage in outages_during(election, outages)
-    ]
+    zone: tzinfo = UTC
+    with suppress(ValueError):  # No rule has checked the draft's zone.
+        zone = zone_of(decode_draft(election.draft or b"").time_zone or "UTC")
+
+    def local(time_us: int) -> datetime:
+        return datetime.fromtimestamp(min(time_us, MAX_INTEGER) // 1_000_000, zone)
+
+    return [LostPeriod(local(outage.since_us), local(outage.until_us)) for outage in outages_during(election, outages)]
 
 
 def ruling_view(row: t.Ruling, encode_id: Callable[[bytes], str]) -> RulingView:

@@ -2,7 +2,9 @@
 
 from collections.abc import Iterable
 
-from ..voting.definitions.moment import zone_of
+from babel.dates import format_date
+
+from ..voting.definitions.moment import offset_of
 from ..voting.definitions.question import Question
 from .catalogue import Catalogue
 from .changed_rules import amount, rules_in_words
@@ -17,7 +19,6 @@ from .statements.model import (
     Value,
 )
 from .statements.names import option_name
-from .times import dated
 
 
 def worded(words: Catalogue, *statements: ResultStatement) -> str:
@@ -58,8 +59,9 @@ def value_text(words: Catalogue, value: Value) -> str:
             return amount(words, rule)
         case RuleList(rules, in_meeting):
             return rules_in_words(words, rules, in_meeting)
-        case PointInTime(at, time_zone):
-            return dated(words, at, zone_of(time_zone))
+        case PointInTime(at):
+            offset = offset_of(at) if at.utcoffset() else ""
+            return f"{format_date(at.date(), 'long', words.locale)} {at:%H:%M} (UTC{offset})"
         case _:
             return words.number(value)
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from datetime import datetime
 
+from babel.dates import format_date, get_timezone_name
 from msgspec.structs import replace
 
 from ...reports.basis import DecidingCount
@@ -17,7 +18,6 @@ from ...reports.statements.lists import between_lists
 from ...reports.statements.minutes import interim_statement, is_explanation, table_statements
 from ...reports.statements.model import ResultStatement, only
 from ...reports.statements.rounds import as_withdrawal
-from ...reports.times import dated, day_of
 from ...reports.wording import lines_of, worded
 from ...voting.anonymity import Exposure
 from ...voting.definitions.moment import from_time, zone_of
@@ -37,10 +37,21 @@ class VoteWriter:
         self._zone = zone_of(record.election.time_zone or "UTC")
 
     def dated(self, time: datetime | None) -> str:
-        return dated(self.words, time, self._zone)
+        """With year and zone, because paper is read elsewhere and years later."""
+        if time is None:
+            return ""
+        local = time.astimezone(self._zone)
+        return self.words("minutes.time", day=self.day(time), time=f"{local:%H:%M}", zone=self._zone_name(local))
 
     def day(self, time: datetime) -> str:
-        return day_of(self.words, time.astimezone(self._zone))
+        local = time.astimezone(self._zone)
+        day = format_date(local.date(), "long", self.words.locale)
+        return day.replace("1 ", "1er ", 1) if (self.words.language, local.day) == ("fr", 1) else day
+
+    def _zone_name(self, local: datetime) -> str:
+        """The language's own abbreviation if it has one, such as the German MEZ for CET."""
+        name = get_timezone_name(local, "short", locale=self.words.locale)
+        return name if name.isalpha() and name.isupper() else local.tzname() or ""
 
     def clock(self, time: datetime | None) -> str:
         """On the day that the meeting began, the time alone."""

@@ -183,19 +183,26 @@ class Life:
         self.check_memory()
 
     def restore(self):
-        """the volume is lost, and a backup is restored into a new one"""
+        """the volume is lost, and a backup is restored into a new one, where the open election goes on"""
+        running = self.meet(lambda club: club.open("The programme"))
+        self.meet(lambda club: club.vote(ADA, running))
         self.ballot_host("backup")
         self.project.compose("cp", "server:/var/lib/ballot-host/backups", "copies")
+        self.meet(lambda club: club.vote(BOB, running))
         self.project.compose("down", "--volumes")
         self.project.compose("up", "--detach")
         newest = max((self.project.path / "copies").glob("*.age")).read_bytes()
         self.project.run("sh", "-c", "cat > /tmp/backup.age", typed=newest.decode(errors="surrogateescape"))
         self.ballot_host("backup", "--check", "/tmp/backup.age", typed=f"{self.key}\n")
-        self.ballot_host("restore", "--yes", "/tmp/backup.age", typed=f"{self.key}\n")
+        self.ballot_host("restore", "--pause", "--yes", "/tmp/backup.age", typed=f"{self.key}\n")
         self.ballot_host("install", *BEHIND_PROXY)
 
         async def go_on(club):
             assert (await club.organiser.wait_for(self.election, ["tallied"], 60))["cast"] == len(VOTERS)
+            assert (await club.organiser.resume(running))["cast"] == 1
+            for address in (BOB, CY):
+                await club.vote(address, running)
+            assert await club.count(running) == len(VOTERS)
             assert len((await club.audit()).recoveries) == 1
 
         self.meet(go_on)

@@ -3,6 +3,7 @@
 import csv
 import random
 import re
+from datetime import datetime
 from typing import get_args
 
 import msgspec
@@ -14,7 +15,15 @@ from ballot.mail.results import result_paragraphs
 from ballot.people.results import result_sheet, result_text
 from ballot.reports.basis import Basis, DecidingCount, basis_in
 from ballot.reports.catalogue import catalogue
-from ballot.reports.record import BallotNotice, PollFacts, ResultRecord, RulingView, TakenBack, record_of_count
+from ballot.reports.record import (
+    BallotNotice,
+    LostPeriod,
+    PollFacts,
+    ResultRecord,
+    RulingView,
+    TakenBack,
+    record_of_count,
+)
 from ballot.reports.statements import statements_of, subjects_of
 from ballot.reports.statements.count import paper_statements
 from ballot.reports.statements.model import StatementTopic, headline, only
@@ -23,6 +32,7 @@ from ballot.voting.counting import NO_SEED, Tally
 from ballot.voting.counting.at_opening import OtherVerdict, Verdict
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.counting.outcome import outcome_of
+from ballot.voting.definitions.moment import to_time
 from ballot.voting.definitions.question import Question
 from ballot.voting.definitions.unopposed import Unopposed, Vacancy
 from ballot.voting.further_rounds.round_changes import RoundChange
@@ -115,6 +125,9 @@ def random_record(seed, make_history=random_history) -> ResultRecord:
             exposed_by_reentry=seed % 7 == 0,
             open_during_fork=seed % 11 == 0,
             broke_rule=seed % 13 == 0,
+            lost_periods=[LostPeriod(to_time(10**15), datetime.fromisoformat("2027-07-01T00:05:00+02:00"))]
+            * (seed % 5 == 0),
+            allowed_double_votes=seed % 17 == 0,
             voted=20,
             unfinished=rng.randrange(2),
             is_named=rng.random() < 0.2,

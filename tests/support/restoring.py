@@ -3,6 +3,7 @@
 import asyncio
 import io
 import subprocess
+from contextlib import asynccontextmanager
 
 import psycopg
 
@@ -20,11 +21,9 @@ async def back_up_town(town):
     return (await asyncio.to_thread(subprocess.run, command, capture_output=True, check=True)).stdout
 
 
-async def restore_town(town, backup=None, *, pause=False):
-    """Returns what the operator is told. Without a `backup`, the present database stands for one.
-
-    `town.recoveries` has the hashes that the operator would have published.
-    """
+@asynccontextmanager
+async def restored(town, backup=None):
+    """Yields the stopped node, which has only the backup's database. By default that is the present one."""
     [node] = town.cluster.nodes
     await town.settled()
     await asyncio.to_thread(node.stop)
@@ -32,9 +31,15 @@ async def restore_town(town, backup=None, *, pause=False):
     try:
         if backup:
             await asyncio.to_thread(_replace_database, node, backup)
-        recovery, report = await restore._go_on(node.settings, is_rehearsal=True, pause=pause)
+        yield node
     finally:
         await _start(town)
+
+
+async def restore_town(town, backup=None, *, pause=False):
+    """Returns what the operator is told. `town.recoveries` has the hashes that she would have published."""
+    async with restored(town, backup) as node:
+        recovery, report = await restore._go_on(node.settings, is_rehearsal=True, pause=pause)
     town.recoveries.append(recovery.hash)
     town.organiser_account.api.index = recovery.index
     return "\n".join(report)

@@ -16,9 +16,8 @@ def doubt_statements(record: ResultRecord, number: int) -> Iterator[ResultStatem
     if record.poll.open_during_fork:
         yield state("warning", "doubt", phrase("charts.forked"))
     for period in record.poll.lost_periods:
-        since = PointInTime(period.since, period.time_zone)
-        until = PointInTime(period.until, period.time_zone)
-        yield state("warning", "doubt", phrase("charts.resumed", since=since, until=until))
+        times = {"since": PointInTime(period.since), "until": PointInTime(period.until)}
+        yield state("warning", "doubt", phrase("charts.resumed", **times))
     if record.poll.allowed_double_votes:
         yield state("warning", "doubt", phrase("charts.double_votes"))
     if record.poll.broke_rule:

@@ -63,8 +63,7 @@ class RuleList(msgspec.Struct, frozen=True, tag="rules"):
 
 
 class PointInTime(msgspec.Struct, frozen=True, tag="time"):
-    at: datetime | None
-    time_zone: Annotated[str, doc("The election's.")]
+    at: Annotated[datetime, doc("It is stated with the offset that it has here.")]
 
 
 Value = str | int | float | Phrase | Enumeration | Percentage | RequiredShare | RuleList | PointInTime

@@ -87,7 +87,7 @@ async def test_only_those_who_voted_after_the_backup_return(town):
     results = await town.organiser.results(election)
     assert first_round(results) == [1, 2, 0]
     [period] = results["poll"]["lost_periods"]
-    assert (period["since"], results["poll"]["allowed_double_votes"]) == (shown["backup_until"], False)
+    assert (period["since"][:19], results["poll"]["allowed_double_votes"]) == (shown["backup_until"][:19], False)
     minutes = " ".join((await minutes_text(town.organiser, election)).split())
     assert f"{datetime.fromisoformat(period['since']):%H:%M}" in minutes
     assert "lost any votes cast between" in minutes and "The organiser stated" in minutes

@@ -42,7 +42,8 @@ def typed(monkeypatch: pytest.MonkeyPatch) -> Callable[..., Result]:
 def test_it_shows_what_it_will_do_and_goes_on_when_the_nodes_number_is_typed(typed: Callable[..., Result]) -> None:
     result = typed(typed="2\n")
     assert result.exit_code == 0
-    assert result.output.startswith("the plan, force False\nType 2 to recover")
+    plan, warning, question, *_ = result.output.splitlines()
+    assert plan == "the plan, force False" and "without --pause" in warning and question.startswith("Type 2 to recover")
     assert result.output.splitlines()[-2] == "recovered, entry 1: start node 2"
     assert result.output.splitlines()[-1].startswith("publish the hash of that entry")
 

@@ -20,7 +20,6 @@ export function lostPeriods(election, outages) {
   return (election.pausedAt ? outagesDuring(election, outages) : []).map(({ sinceUs, untilUs }) => ({
     since: written(sinceUs),
     until: written(untilUs),
-    time_zone: "UTC",
   }));
 }
 

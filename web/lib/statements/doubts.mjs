@@ -12,11 +12,12 @@ const EFFECTS = { none: "charts.paper.cannot", unknown: "decision.influence.unkn
 export function* doubtStatements(record, number) {
   const { at_opening: others, poll, basis } = record;
   if (poll?.open_during_fork) yield state("warning", "doubt", phrase("charts.forked"));
-  for (const { since, until, time_zone: zone = "UTC" } of poll?.lost_periods ?? []) {
-    /** @param {string | null} at @returns {import("./model.mjs").Value} */
-    const time = (at) => ({ type: "time", at, time_zone: zone });
-    yield state("warning", "doubt", phrase("charts.resumed", { since: time(since), until: time(until) }));
-  }
+  for (const { since, until } of poll?.lost_periods ?? [])
+    yield state(
+      "warning",
+      "doubt",
+      phrase("charts.resumed", { since: { type: "time", at: since }, until: { type: "time", at: until } }),
+    );
   if (poll?.allowed_double_votes) yield state("warning", "doubt", phrase("charts.double_votes"));
   if (poll?.broke_rule) yield state("warning", "doubt", phrase("charts.broke_rule"));
   if (poll?.has_quorum === false && decisionOf(record, number).verdict !== "no_quorum")

@@ -2,7 +2,7 @@
 // Renders statements in the reader's language. `ballot/reports/wording.py` does the same for all other outputs.
 
 import { asWritten } from "../components.mjs";
-import { locale, moment, parts } from "../i18n.mjs";
+import { locale, parts } from "../i18n.mjs";
 import { amount } from "../rules.mjs";
 import { rulesInWords } from "./changed-rules.mjs";
 import { figure, isolated, perCent } from "./words.mjs";
@@ -64,10 +64,16 @@ function piecesOf(value) {
     case "share":
       return [amount(value.rule)];
     case "time":
-      return [moment(value.at ?? 0)];
+      return [dated(value.at)];
     case "rules":
       return [rulesInWords(value.rules, value.in_meeting)];
   }
+}
+
+/** Words a time with the offset that it has, so that it reads as in the minutes. @param {string} time In ISO 8601. */
+function dated(time) {
+  const day = new Date(time.slice(0, 10)).toLocaleDateString(locale(), { dateStyle: "long", timeZone: "UTC" });
+  return `${day} ${time.slice(11, 16)} (UTC${time.endsWith("Z") ? "" : time.slice(-6)})`;
 }
 
 /** "Ada, Grace and Katherine" @param {Piece[][]} items @returns {Piece[]} */
