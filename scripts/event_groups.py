@@ -10,8 +10,8 @@ GROUPS = {
         trustees trustee_keys enrolling key_making TrusteeKeyDropped
     """,
     "voting": """
-        opening rounds RollListed casting paper closing EpochEnded
-        corrections withdrawals statements reissuing pausing resumed
+        opening rounds RollListed casting paper closing EpochEnded pausing resumed
+        corrections withdrawals statements reissuing
     """,
     "result": """
         board publishing release counting count count_gate TallyAttested

@@ -18,6 +18,7 @@ import dns.exception
 import dns.resolver
 
 from ..ledger.status import ClockStatus
+from ..ledger.store.damage import RESYNC
 from ..local.programs import EmbeddedError, postgres_version, redis_program
 from ..mail.inbox import BadImapUrl, imap_inbox
 from ..mail.smtp import BadSmtpUrl, SmtpMailer, own_name, smtp_mailer
@@ -62,10 +63,7 @@ LEAST_VALID = timedelta(days=7)
 LAST_PART = 0.2
 """Caddy renews a certificate when a third of its life is left. Some authorities give only six days."""
 BACKUP_LATE = EVERY + timedelta(hours=2)
-DAMAGE_REMEDY = (
-    "On a single server, restore an earlier backup. With three hosts, run `ballot host resync`, and then "
-    "`ballot host backup`"
-)
+DAMAGE_REMEDY = f"To repair that, {RESYNC}: choose one from before the damage. Afterwards, run `ballot host backup`"
 TIME_ERROR, TIMEX_BYTES = 5, 256
 """What adjtimex(2) answers if nothing sets the clock, and more than its argument has."""
 

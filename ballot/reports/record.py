@@ -62,8 +62,8 @@ class RulingView(msgspec.Struct, frozen=True):
 class LostPeriod(msgspec.Struct, frozen=True):
     """What happened in an election between its backup and the restore is lost. The times are in its own zone."""
 
-    since: datetime
-    until: datetime
+    since: Annotated[datetime, doc("The time of the backup's last entry.")]
+    until: Annotated[datetime, doc("The time of the restore.")]
 
 
 class PollFacts(msgspec.Struct, frozen=True):

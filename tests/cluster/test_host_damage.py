@@ -59,7 +59,7 @@ async def test_a_backup_of_a_damaged_log_says_so_and_replaces_no_sound_one(outsi
         damage(server, statement)
         assert await club.count(election) == len(VOTERS)
     wait_until(lambda: not records_in(backups)[-1].linkable)
-    assert "restore an earlier backup" in server.ballot_host("backup", status=1)
+    assert "from before the damage" in server.ballot_host("backup", status=1)
     assert sound.name in [record.name for record in records_in(backups)]
     assert "WRONG backup" in server.ballot_host("doctor", status=1)
     server.kill()

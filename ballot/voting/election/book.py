@@ -103,6 +103,8 @@ TOPIC_ORDER = (
     "election.concluding",
     "election.interruptions",
     "election.pausing",
+    "blind.casting",
+    "blind.resumed",
     "mixnet.counting",
     "election.count",
     "election.rulings",

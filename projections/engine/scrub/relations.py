@@ -72,7 +72,7 @@ class RelationCheck:
 
     async def _read_table(self, table: str, indexes: list[Index]) -> list[Decimal | None]:
         """Begins a snapshot, reads the table once, and returns the sum that each index must give."""
-        await self._connection.execute(f"{_ONE_SNAPSHOT}; {THROUGH_TABLE}", prepare=False)
+        await self._connection.execute(_ONE_SNAPSHOT + "; " + THROUGH_TABLE, prepare=False)
         expressions = ", ".join([*(index.table_sum for index in indexes), _WHOLE_ROWS])
         [sums] = await select(self._connection, escaped(f"select {expressions} from {table} as stored"))
         return list(sums[:-1])

@@ -144,6 +144,7 @@ def test_every_post_that_appends_takes_an_idempotency_key_except_a_cast(operatio
         *("callMeeting", "addVote", "beginMeeting", "endMeeting", "attend", "declareCodeFileLost"),
         *("addItem", "annulVote", "repeatVote", "adjournMeeting", "resumeMeeting", "appointTeller"),
         *("castNamedBallot", "seatSubstitute"),
+        *("resumeElection", "voteAgain", "castSignedIn"),
         *("callForNominations", "enterNomination", "correctNomination", "decideNomination", "matchProposal"),
         *("consentToNomination", "proposeNominee", "mailCall", "eraseNomination", "eraseOwnNomination"),
         *("supportNomination", "retractSupport", "withdrawNomination", "deleteDraft"),
