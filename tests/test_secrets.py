@@ -149,9 +149,8 @@ def test_a_nodes_socket_is_its_owners_from_the_first_moment(tmp_path: Path) -> N
 
 async def test_what_is_no_call_ends_the_connection_to_the_node(tmp_path: Path) -> None:
     settings = SimpleNamespace(socket=tmp_path / "s")
-    node = cast(
-        Node, SimpleNamespace(settings=settings, answers={}, repairs=SimpleNamespace(notice=lambda error: None))
-    )
+    repairs = SimpleNamespace(handle=None)
+    node = cast(Node, SimpleNamespace(settings=settings, answers={}, notice_error=lambda error: None, repairs=repairs))
     server = RpcServer(node)
     await server.start()
     try:

@@ -26,7 +26,7 @@ from ...reports.statements.decision import unopposed_statement
 from ...reports.statements.doubts import effect_of
 from ...reports.statements.model import only
 from ...reports.wording import value_text, worded
-from ...voting.scheme import is_named_vote
+from ...voting.scheme import is_named_vote, scheme_named
 from ...voting.seating.unopposed import UnopposedResult
 from ..actions.scheme import actions_of
 from .counts import other_counts, round_number
@@ -310,7 +310,9 @@ class ElectionSheet(MinutesSheet):
     def _restores(self) -> Iterator[Block]:
         """Says what a restore from a backup did to each round. The verdict says so if it cancelled one."""
         for vote in self.record.votes:
-            if (effect := vote.election.after_restore) in ("repeat", "redrafted"):
+            effect = vote.election.after_restore
+            needed_logins = effect == "resumed" and scheme_named(vote.election.scheme).reserving_kinds
+            if effect in ("repeat", "redrafted") or needed_logins:
                 text = self.words(f"minutes.restored.{effect}")
                 label = self.labels[vote.id]
                 yield TextBlock(self.words("charts.standing", label=label, figures=text) if label else text)

@@ -91,6 +91,7 @@ async def test_only_those_who_voted_after_the_backup_return(town):
     minutes = " ".join((await minutes_text(town.organiser, election)).split())
     assert f"{datetime.fromisoformat(period['since']):%H:%M}" in minutes
     assert "lost any votes cast between" in minutes and "The organiser stated" in minutes
+    assert "each further ballot together with" in minutes
     report = await town.audit()
     assert report.passed
     assert len(report.elections[0].result.poll.lost_periods) == 1
