@@ -130,7 +130,7 @@ async def test_a_browser_votes_again_once_the_operator_accepts_the_recovery(town
             await accept(town, accepted)
 
             await vote(await later.enter(phone, "phone20@example.org"), tmp_path / "later")
-            for polls, heading in ((later, "Your vote is recorded"), (earlier, "Please check your vote")):
+            for polls, heading in ((later, "Your vote is recorded"), (earlier, "Your ballot is not recorded")):
                 page = await phone.new_page()
                 await page.goto(polls.booth)
                 await says(page, heading)

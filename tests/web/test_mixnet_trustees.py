@@ -12,7 +12,7 @@ from playwright.async_api import expect
 
 from ballot.cli import main
 from ballot.ledger.format.base64url import b64, unb64
-from tests.stories.console import confirm_the_fingerprint, download, open_vote
+from tests.stories.console import confirm_the_fingerprint, open_vote
 from tests.stories.console import review as review_draft
 from tests.stories.people import confirm, press, says
 from tests.stories.trustees import agree_to_count, fingerprint_on
@@ -21,6 +21,7 @@ from tests.support.pages.chair import hold, look
 from tests.support.pages.club import club as club
 from tests.support.pages.phones import sign_in
 from tests.support.pages.public import made
+from tests.support.pages.trustees import PASSPHRASE, make_key, open_key
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.desk import move_on
 from tests.world.log import Log, founded
@@ -28,7 +29,6 @@ from tests.world.mixnet import MixVote
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
-PASSPHRASE = "four words of mine"  # noqa: S105
 HOLDERS = "any 2 of these 3 trustees can use: Cy, Ada, Bo."
 APPROVE_OTHER_BALLOTS = """async () => {
   const { openStore } = await importAsPage("lib/client/store.mjs");
@@ -38,20 +38,6 @@ APPROVE_OTHER_BALLOTS = """async () => {
   const key = Array.from(publicKeys.subarray(0, 32), (byte) => byte.toString(16).padStart(2, "0")).join("");
   await store.save(`input of ${location.hash.slice(1)} for ${key}`, new Uint8Array(32));
 }"""
-
-
-async def make_key(page, file):
-    await page.fill("#passphrase", PASSPHRASE)
-    await page.fill("#again", PASSPHRASE)
-    await download(page, "Make my key", file)
-    await open_key(page, file, "Test my key")
-
-
-async def open_key(page, file=None, button="Open my key"):
-    if file:
-        await page.set_input_files("#file", file)
-    await page.fill("#passphrase", PASSPHRASE)
-    await press(page, button)
 
 
 async def report_lost_key(page):

@@ -18,7 +18,7 @@ import { worded } from "../ui/rules.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { linked, prose } from "../ui/text.mjs";
 import { unopposedView } from "../ui/unopposed.mjs";
-import { countSentence, methodSentence, stateSentence } from "./state.mjs";
+import { countSentence, isPaused, methodSentence, stateSentence } from "./state.mjs";
 
 const AGAIN_MS = 20_000;
 const ENDED = ["tallied", "cancelled"];
@@ -168,7 +168,8 @@ function mainButton(election) {
   if (replacement) return html`<div class="actions">${link(`/vote/#${onward}`, replacementLabel(election))}</div>`;
   // Whoever comes here from "Your vote is recorded" must not be asked to vote again.
   const hasVoted = voters?.length && voters.every((voter) => voter.credential_issued);
-  const toBallot = hasVoted ? link(`/vote/#${id}`, t("e.vote.own"), "") : link(`/vote/#${id}`, t("e.vote"));
+  const toBallot =
+    hasVoted || isPaused(election) ? link(`/vote/#${id}`, t("e.vote.own"), "") : link(`/vote/#${id}`, t("e.vote"));
   if (status === "open")
     return html`<div class="actions">${toBallot}${link(`/check/#${id}`, t("e.check.open"), "quiet")}</div>`;
   if (status === "tallied") return html`<div class="actions">${link(`/check/#${id}`, t("e.check"))}</div>`;

@@ -7,10 +7,14 @@ import { conditions } from "../ui/rules.mjs";
 
 /** @import { Schemas } from "#api" */
 
+/** Tells whether it waits for its organiser after a restore. @param {Schemas["ElectionView"]} election */
+export const isPaused = ({ status, after_restore: effect }) => status === "open" && effect === "paused";
+
 /** "Voting is open until Friday, 18 June, 18:00." @param {Schemas["ElectionView"]} election */
 export function stateSentence(election) {
   const { status, opens_at: opens, closes_at: closes, keys_missing: missing, count_waits_for: reason } = election;
   if (reason === "time" || reason === "organiser") return `${t("state.over")} ${countSentence(election)}`;
+  if (isPaused(election)) return t("state.paused");
   if (status === "scheduled") return t("state.scheduled", { time: moment(opens, election) });
   if (status === "open") return closes ? t("state.open.until", { time: moment(closes, election) }) : t("state.open");
   if (status === "published" && missing) return t("state.keys", { count: missing });
@@ -36,4 +40,4 @@ export function methodSentence(question, inMeeting = false) {
  * How its tag looks: amber for nothing here, since nothing needs the reader.
  * @param {Schemas["ElectionView"]} election
  */
-export const stateTag = ({ status }) => t(`tag.${status}`);
+export const stateTag = (election) => t(`tag.${isPaused(election) ? "paused" : election.status}`);

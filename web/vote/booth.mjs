@@ -1,12 +1,13 @@
 // What the booth knows and does. Each screen shows it; "recorded" is true only of a verified receipt.
 
 import { anonymous, isOutsider, readStatus } from "../lib/client/account.mjs";
-import { Refused } from "../lib/client/nodes.mjs";
-import { alone, partOf } from "../lib/client/store.mjs";
-import { acceptedRecoveries, api, casting, explain, isFailedCheck, isSignedOut, recoverFrom } from "../ui/api.mjs";
+import { NoAnswer, Refused } from "../lib/client/nodes.mjs";
+import { alone, lostRecordOf, lostVotes, partOf } from "../lib/client/store.mjs";
+import { api, casting, explain, isFailedCheck, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
+import { loadChoices } from "./choices.mjs";
 import { loadProtocol, newestCorrection, Paper } from "./paper.mjs";
-import { hasBegun } from "./screens.mjs";
+import { hasBegun, isPaused } from "./screens.mjs";
 
 export class Booth extends Paper {
   /** Whether the marks are on their way into a ballot, and must not change. */
@@ -22,8 +23,10 @@ export class Booth extends Paper {
   isForgotten = false;
   /** Whether the vote was there when the page was opened: then somebody else may be reading. */
   wasThere = false;
-  /** Whether that vote was recorded before a recovery, which may have lost it. */
-  mayBeLost = false;
+  /** What the device keeps of this voter's ballots that a restore has lost, each with its receipt. */
+  lostVotes = [];
+  /** The lost ballot that the voter has agreed to send again. Whoever signs in next may have another. */
+  #ballotToResend = "";
   /** Whether this device began a vote that it can no longer finish. */
   isLeftUnsent = false;
   /** @type {import("./devices.mjs").PrivateLink | null} Once the voter has asked for it. */
@@ -82,7 +85,28 @@ export class Booth extends Paper {
 
   /** Whether there is a reason to sign in. A proxy can be given before voting begins. */
   get #isDue() {
+    if (isPaused(this.shown)) return false;
     return this.shown.status === "open" || (this.shown.status === "scheduled" && this.proxies !== null);
+  }
+
+  /** Whether a node says that the election went on after a restore. */
+  get isResumed() {
+    return this.shown?.after_restore === "resumed";
+  }
+
+  /** Whether the log proves that a ballot which would have been anonymous goes with the login. */
+  get revealsLogin() {
+    return this.canHandOver && Boolean(this.corrected?.isResumed);
+  }
+
+  /** Whether a voter who has begun may have no ballot in the backup. Nobody can finish such a vote. */
+  get #mayBeStranded() {
+    return this.isResumed && !this.isOnPaper && Boolean(this.scheme) && !this.scheme.isCast(this.shown);
+  }
+
+  /** Whether something is marked or sealed here that no node has recorded. */
+  get hasUncastBallot() {
+    return this.hasSent || this.isLeftUnsent || this.marks.length > 0 || loadChoices(this.name, this.marker) !== null;
   }
 
   /** The own member whose proxy the page offers now, if any. */
@@ -162,9 +186,10 @@ export class Booth extends Paper {
     if (api.hasLinkEnded) noteStranger(this.id, true);
     const isUnknown = api.link ? !api.user : api.hasLinkEnded || hasStranger(this.id);
     const secrets = isUnknown ? undefined : await this.#kept();
+    if (!isUnknown) await this.#findLostVotes();
     if (secrets?.body && !this.#awaitsLogin(secrets)) return this.#finish(secrets);
-    if (this.shown && !this.#isDue && !secrets?.body) return this.#showStopped(secrets);
-    if (secrets && (await this.#continue(secrets))) return;
+    if (this.shown && this.#isStopped(secrets)) return this.#showStopped(secrets);
+    if (secrets && !this.isResumed && (await this.#continue(secrets))) return;
     this.#prepare().catch(() => {}); // Whoever needs it tries again, and tells.
     // Phones load a page anew when its owner comes back from another app.
     const needsLetter = api.link && this.shown?.way === "both";
@@ -177,14 +202,20 @@ export class Booth extends Paper {
     this.letter = letter;
     this.store = this.#part = letter.partOf(this.#device);
     const secrets = await this.#kept();
+    await this.#findLostVotes();
     if (secrets?.body && !this.#awaitsLogin(secrets)) return this.#finish(secrets);
-    if (!this.#isDue && !secrets?.body) return this.#showStopped(secrets);
+    if (this.#isStopped(secrets)) return this.#showStopped(secrets);
     this.#prepare().catch(() => {});
     const needsMailbox = this.shown.way === "both" && !this.#hasMailbox;
     return needsMailbox ? this.show("welcome") : this.signedIn();
   }
 
-  /** Says that nobody can vote now, and whether a vote was begun here. `kept` has no sealed ballot. */
+  /** Whether a sign-in is of no use now. A sealed ballot may get its receipt even after the close. */
+  #isStopped(kept) {
+    return isPaused(this.shown) || (!this.#isDue && !kept?.body);
+  }
+
+  /** Says that nobody can vote now, and whether a vote was begun here. */
   #showStopped(kept) {
     this.isLeftUnsent = Boolean(kept) && !kept.isCast;
     this.show("stopped");
@@ -205,13 +236,82 @@ export class Booth extends Paper {
   }
 
   /** A ballot was sealed before: nothing else can be cast. Its receipt is void if the vote was cancelled, or lost in a restore. */
-  async #finish({ recorded, castFor, acceptedRecoveries: earlier = [] }) {
-    if (recorded && ["cancelled", "draft"].includes(this.shown?.status)) return this.show("stopped");
+  async #finish({ recorded, castFor }) {
+    if (recorded && ["cancelled", "draft"].includes(this.shown?.status)) return this.#showVoid();
     this.wasThere = recorded !== undefined;
-    this.mayBeLost = this.wasThere && acceptedRecoveries.some((hash) => !earlier.includes(hash));
+    if (this.wasThere) return this.#checkReceipt(recorded);
     if (castFor) await this.#loadScheme().catch(recoverFrom); // It decides what is said of the receipt.
-    if (this.wasThere) this.isRecorded(recorded);
-    else this.send();
+    this.send();
+  }
+
+  /** The vote no longer exists. The receipt of a lost ballot can still be saved. */
+  async #showVoid() {
+    this.show("stopped");
+    if (await this.#isLost().catch(() => false)) this.page.update();
+  }
+
+  /** Asks the log whether the device's receipt is of a lost ballot, and lists it with the earlier ones if so. */
+  async #isLost() {
+    await this.#loadKit();
+    const isLost = await (await this.voter()).isLost(this.id);
+    const votes = await lostVotes(this.store, this.id);
+    this.lostVotes = isLost ? [...votes, await this.store.load(this.id)] : votes;
+    return isLost;
+  }
+
+  /** Says "recorded" only if the present log has the ballot. A screen that has a verdict keeps it while no node answers. */
+  async #checkReceipt(recorded) {
+    const { screen, store } = this;
+    let verdict = "unchecked";
+    let problem = "";
+    try {
+      verdict = (await this.#isLost()) ? "lost" : "recorded";
+    } catch (error) {
+      if (recoverFrom(error) || (error instanceof NoAnswer && ["recorded", "lost"].includes(screen))) return;
+      if (!(error instanceof NoAnswer)) problem = explain(error).text;
+    }
+    if (verdict === this.screen || screen !== this.screen || store !== this.store) return;
+    if (verdict === "recorded") return this.isRecorded(recorded);
+    this.problem = problem;
+    this.show(/** @type {"lost" | "unchecked"} */ (verdict));
+  }
+
+  async #findLostVotes() {
+    this.lostVotes = await lostVotes(this.store, this.id);
+    if (this.lostVotes.length) await Promise.all([this.#loadScheme(), this.#loadKit()]).catch(recoverFrom);
+  }
+
+  async #loadKit() {
+    this.kit = await loadProtocol();
+  }
+
+  async saveLostReceipts() {
+    for (const vote of this.lostVotes) {
+      const { receiptFile } = await this.kit.loadVoting(null, vote);
+      this.kit.saveFile(`lost-receipt-${this.id}-${vote.recorded.index}.json`, receiptFile(vote));
+    }
+  }
+
+  /** Sends the ballot that the log lacks, once its own member has signed in. */
+  async sendAgain() {
+    this.#ballotToResend = String((await this.#kept())?.body);
+    const hasLogin = this.#hasMailbox || (api.user && this.letter && this.shown.way !== "both");
+    return hasLogin ? this.signedIn() : this.startOver();
+  }
+
+  async #resend(elector) {
+    const voter = await this.voter();
+    try {
+      await voter.prepareResend(await this.kit.provenElection(voter, this.shown, elector), hasBegun(elector));
+    } catch (error) {
+      if (error.refusal !== "AlreadyIssued") throw error;
+      await this.#isLost();
+      return this.show("voted");
+    }
+    this.#ballotToResend = "";
+    this.wasThere = false;
+    await this.#findLostVotes();
+    this.send();
   }
 
   /** Everything slow begins while the voter reads. */
@@ -247,7 +347,8 @@ export class Booth extends Paper {
     const { status, on_roll: isInvited } = this.shown;
     await this.#allowProxies();
     if (isInvited) await this.proxies?.load();
-    if (!isInvited || (status !== "open" && !this.#awaitsLogin(await this.#kept()))) return this.show("stopped");
+    const isOver = status !== "open" && !this.#awaitsLogin(await this.#kept());
+    if (!isInvited || isOver || isPaused(this.shown)) return this.show("stopped");
     this.kit = await loadProtocol();
     const coded = this.shown.voters.find(({ id }) => id === this.letter?.voter);
     if (this.letter && !coded) return this.door.askAgain(t("code.both.other", { email: this.email }));
@@ -265,12 +366,18 @@ export class Booth extends Paper {
     // Somebody else left it on this device. If it did not arrive, they can vote anywhere.
     if (this.#awaitsLogin(kept) && kept.castFor !== elector.id)
       return this.store.remove(this.id).then(() => this.signedIn());
+    await this.#findLostVotes();
     const standing = this.kit.standingOf(elector, kept, await this.#loadScheme(), this.shown);
     this.isOnPaper = standing === "on_paper";
     if (standing === "represented") return this.show("represented");
-    if (standing === "sealed") return this.#finish(kept);
-    if (standing === "voted" || this.isOnPaper) return this.show("voted");
-    const [voter, isBegun] = [await this.voter(), standing === "begun"];
+    if (standing === "sealed")
+      return String(kept.body) === this.#ballotToResend ? this.#resend(elector) : this.#finish(kept);
+    if (standing === "voted" || this.isOnPaper || (standing === "begun" && this.isResumed)) return this.show("voted");
+    return this.#showBallot(elector, standing === "begun");
+  }
+
+  async #showBallot(elector, isBegun) {
+    const voter = await this.voter();
     try {
       this.election = await this.kit.provenElection(voter, this.shown, elector);
     } catch (error) {
@@ -305,6 +412,9 @@ export class Booth extends Paper {
     if (!isSignedIn) await this.#takeStatus(fresh);
     else if (this.#standing(fresh) !== this.#standing(this.shown)) return this.try(() => this.#signInAgain());
     await this.#readCorrections().catch(() => {}); // The cast tries again, and tells.
+    const hasReceipt = ["recorded", "lost", "unchecked"].includes(this.screen) && !this.isForgotten;
+    const recorded = hasReceipt && (await this.#kept())?.recorded;
+    if (recorded) await this.#checkReceipt(recorded);
     if (isSignedIn && this.shown.on_roll) await this.proxies?.load().catch(() => {});
     this.page.update();
   }
@@ -319,30 +429,37 @@ export class Booth extends Paper {
   }
 
   /** What decides the screen of whoever is signed in. */
-  #standing({ status, eid, voters: listed }) {
+  #standing({ status, eid, after_restore: afterRestore, voters: listed }) {
     const voters = listed ?? [];
     const key = voters.find(({ id }) => id === this.letter?.voter)?.key;
     const own = voters.filter((voter) => (this.member ? voter.id === this.member : !key || voter.key === key));
     const facts = own.map((voter) => [voter.id, voter.weight, voter.group, voter.represented, voter.on_paper]);
-    return JSON.stringify([status, eid, facts, own.map(hasBegun)]);
+    return JSON.stringify([status, eid, afterRestore, facts, own.map(hasBegun)]);
   }
 
   /** For a page that goes on without a login. */
   async #takeStatus(fresh) {
-    const hasChanged = fresh.status !== this.shown?.status;
+    const wasRestored = this.#differsByRestore(fresh);
+    const hasChanged = wasRestored || fresh.status !== this.shown?.status;
     this.shown = { ...this.shown, ...fresh };
     if (!hasChanged) return;
-    if (this.screen === "recorded") {
+    if (["recorded", "lost", "unchecked"].includes(this.screen)) {
       if (["cancelled", "draft"].includes(fresh.status)) this.show("stopped");
-    } else if (this.screen === "stopped" && !this.hasSent) {
+    } else if ((this.screen === "stopped" && !this.hasSent) || (wasRestored && this.isResumed)) {
       this.shown = await api.get(`/api/elections/${this.id}`).catch(() => this.shown); // A draft showed no title.
       await this.begin();
     } else if (!this.#isDue) this.show("stopped");
   }
 
+  /** Tells whether the election was paused or resumed since the page last looked. */
+  #differsByRestore({ after_restore: effect }) {
+    return ["paused", "resumed"].includes(effect) && effect !== this.shown?.after_restore;
+  }
+
   /** A request with the login would link a reserved or cast ballot to its voter. */
   get #mayNameVoter() {
-    const isAnonymous = ["welcome", "recorded"].includes(this.screen) || (this.isMarking && !this.election);
+    const isAnonymous =
+      ["welcome", "recorded", "lost", "unchecked"].includes(this.screen) || (this.isMarking && !this.election);
     return Boolean(api.user) && !isAnonymous && !this.hasSent;
   }
 
@@ -351,8 +468,10 @@ export class Booth extends Paper {
   }
 
   /** Without an answer, the ballot can still be sealed now and sent later. */
-  async #hearOfCorrections() {
-    this.#noteCorrections(await this.#status().catch(() => ({})));
+  async #hearOfChanges() {
+    const fresh = await this.#status().catch((error) => (error.isRollback ? Promise.reject(error) : {}));
+    if (this.#differsByRestore(fresh)) await this.#takeStatus(fresh);
+    else this.#noteCorrections(fresh);
   }
 
   #noteCorrections(fresh) {
@@ -383,7 +502,7 @@ export class Booth extends Paper {
   /** Nothing stays of whoever was here before. */
   #beginAnew(member = "") {
     Object.assign(this, { email: api.user.email, member, marks: [], errors: {}, link: null, recorded: null });
-    Object.assign(this, { wasSealed: false, isOffline: false, isForgotten: false, hasSent: false, mayBeLost: false });
+    Object.assign(this, { wasSealed: false, isOffline: false, isForgotten: false, hasSent: false, lostVotes: [] });
     // A holder's own vote stays where it was before the first proxy came.
     const isHoldersOwn = member && this.kit.isHolder(this.shown) && this.shown.voters[0].id === member;
     const isOwn = !member || (isHoldersOwn && !api.link?.sharesMailbox);
@@ -425,13 +544,15 @@ export class Booth extends Paper {
   async cast() {
     if (this.screen !== "review" || this.isBusy) return;
     const noticeSeen = this.notice;
+    const wasWarned = this.revealsLogin;
     this.#isPressed = true;
     await this.try(async () => {
       const voter = await this.voter();
-      await this.#hearOfCorrections();
+      await this.#hearOfChanges();
       await this.#readCorrections();
       // If a marked candidate has withdrawn, or one stands again, the voter is back at the ballot.
       if (this.screen !== "review" || this.stopsForNotice(noticeSeen)) return;
+      if (this.revealsLogin && !wasWarned) return;
       this.#isCasting = true;
       if (!(await this.seal(voter, this.election))) return this.signedIn();
       await voter.dispatch?.(this.id); // On a slow phone, drawing the next screen would delay the ballot.
@@ -488,6 +609,8 @@ export class Booth extends Paper {
   /** Removes what is kept of the vote, for a device that others use too. */
   async forget() {
     await this.store.remove(this.id);
+    await this.store.remove(lostRecordOf(this.id));
+    this.lostVotes = [];
     if (this.store === this.#device) await this.#device.remove(`first voter in ${this.id}`);
     await this.leave();
     this.isForgotten = true;
@@ -502,12 +625,18 @@ export class Booth extends Paper {
 
   /** A sealed ballot outlasts a login, and is sent after the next sign-in. */
   try(work) {
-    const stopIfCancelled = (error) =>
-      error.refusal === "ElectionCancelled" ? this.stop(error) : Promise.reject(error);
-    return super.try(() => Promise.resolve().then(work).catch(stopIfCancelled));
+    const stopIfHalted = (error) =>
+      ["ElectionCancelled", "ElectionPaused"].includes(error.refusal) ? this.stop(error) : Promise.reject(error);
+    return super.try(() => Promise.resolve().then(work).catch(stopIfHalted));
   }
 
   stop(error) {
+    if (error.refusal === "ElectionPaused") this.shown = { ...this.shown, status: "open", after_restore: "paused" };
+    if (error.refusal === "SignInToCast") {
+      // The ballot was sealed before a restore. `#resend` asks the log for proof before a login goes with it.
+      this.shown = { ...this.shown, after_restore: "resumed" };
+      return this.show("lost");
+    }
     if (error.refusal === "ElectionCancelled") {
       const showCancelled = (fresh) => {
         [this.shown, this.problem] = [{ ...this.shown, ...fresh }, ""]; // It may name the vote that replaces this one.
@@ -522,6 +651,7 @@ export class Booth extends Paper {
 
   /** @param {import("./paper.mjs").Screen} screen */
   show(screen) {
+    if (screen === "voted" && this.#mayBeStranded) return super.show("stranded");
     const isBack = screen === this.screen;
     if (["recorded", "voted", "elsewhere"].includes(screen)) this.letter?.putAway();
     if (!isBack && ["choose", "review"].includes(screen)) history.pushState({ screen }, "");

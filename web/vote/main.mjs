@@ -89,7 +89,12 @@ function view() {
   const screen = { ...SCREENS, ...booth.kit?.SCREENS }[booth.screen](booth, act);
   const shown = namesVoter() ? html`${booth.kit.memberLine(booth)} ${screen}` : screen;
   const isDone = ["recorded", "voted"].includes(booth.screen);
-  return html`${proxyRequests()} ${shown} ${isDone ? dialogs() : ownProxies()}`;
+  return html`${proxyRequests()} ${shown} ${lostReceipts()} ${isDone ? dialogs() : ownProxies()}`;
+}
+
+function lostReceipts() {
+  const isShown = ["lost", "recorded", "voted", "stranded", "stopped"].includes(booth.screen) && booth.lostVotes.length;
+  return isShown ? booth.kit?.lostReceiptOffer(booth) : nothing;
 }
 
 /** A link or a letter asks nobody who they are, so its ballot says whose it is: it may have reached somebody else. */

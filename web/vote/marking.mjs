@@ -13,6 +13,7 @@ import * as answers from "./answers.mjs";
 import { linkButton, saveButton } from "./devices.mjs";
 import { orderOf } from "./order.mjs";
 import { questionView } from "./question.mjs";
+import { loginNotice } from "./restored.mjs";
 import { way, wrong } from "./screens.mjs";
 
 /** A simple vote is named after its one question, which is then shown only once. */
@@ -130,7 +131,7 @@ function review(booth, { stays = !booth.canHandOver }) {
     ${organisersNotice(booth)}
     <div class="card">${each(booth, asked)}</div>
     ${booth.store.lasts ? nothing : volatile(booth, stays)} ${wrong(booth.problem)}
-    ${namedNotice(booth.definition)}
+    ${namedNotice(booth.definition)} ${booth.revealsLogin ? loginNotice() : nothing}
     <p class="soft secrecy">${secrecySentence(booth.definition, electorOf(booth))}
       <a href="/help/guide/voters#who-can-see-your-vote" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p>
     <p><strong>${t("vote.final")}</strong></p>

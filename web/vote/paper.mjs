@@ -15,7 +15,7 @@ export const loadProtocol = () => import("./protocol.mjs");
 /** The log index of an election's newest correction, or 0. */
 export const newestCorrection = (shown) => shown?.corrections?.at(-1)?.index ?? 0;
 
-/** @typedef {"loading" | "welcome" | "whose" | "represented" | "choose" | "review" | "sending" | "recorded" | "counted" | "inclusion" | "elsewhere" | "voted" | "stopped"} Screen */
+/** @typedef {"loading" | "welcome" | "whose" | "represented" | "choose" | "review" | "sending" | "recorded" | "counted" | "inclusion" | "elsewhere" | "voted" | "stopped" | "lost" | "unchecked" | "stranded"} Screen */
 
 export class Paper {
   /** @type {Screen} */

@@ -12,6 +12,9 @@ import { prose } from "../ui/text.mjs";
 /** Safari deletes a site's storage after seven days without a visit. */
 const SAFARI_KEEPS_MS = 7 * 24 * 3600 * 1000;
 
+/** Tells whether an election waits for its organiser after a restore. */
+export const isPaused = (election) => election?.status === "open" && election.after_restore === "paused";
+
 export const wrong = (text) => (text ? notice({ kind: "bad", text }) : nothing);
 /** The sign-in itself says that a link has ended. */
 export const signInProblem = (text) => wrong(api.hasLinkEnded && text === t("refused.InvalidToken") ? "" : text);
@@ -53,11 +56,11 @@ function recorded(booth, { ask, done, next }) {
   const isCounted = booth.shown?.status === "tallied" && !booth.isForgotten;
   const saveReceipt = () => (booth.receiptShowsVote ? ask("receipt") : booth.try(() => booth.saveReceipt()));
   return html`
-    ${booth.mayBeLost ? recoveryWarning(booth) : confirmation()}
+    ${confirmation()}
     ${booth.wasSealed ? notice({ kind: "warn", text: t("vote.earlier") }) : nothing}
     ${whatComes(booth.shown ?? {})} ${countWait(booth.shown ?? {})} ${wrong(booth.problem)}
     ${receiptAdvice(booth)}
-    ${booth.wasThere && !booth.mayBeLost && !booth.letter && booth.shown?.status === "open" && !booth.isForgotten ? html`<p>${t("vote.shared")}</p>` : nothing}
+    ${booth.wasThere && !booth.letter && booth.shown?.status === "open" && !booth.isForgotten ? html`<p>${t("vote.shared")}</p>` : nothing}
     <div class="actions">
       ${
         isCounted
@@ -82,12 +85,6 @@ const confirmation = () => html`
     <p>${t("vote.signed")}</p>
   </div>
 `;
-
-/** Leads to the check page. Asking a node about this one ballot could tell it whose ballot that is. @param {Booth} booth */
-function recoveryWarning({ id }) {
-  const text = html`${t("vote.recovered")} <a href="/check/#${id}" target="_blank">${t("verify")}</a>`;
-  return html`<h1>${t("vote.recovered.title")}</h1> ${notice({ kind: "warn", text })}`;
-}
 
 /** Advises saving the receipt if this device will not, or may not, keep it until the count. @param {Booth} booth */
 function receiptAdvice({ forgetsReceipt, isForgotten, shown }) {
@@ -123,6 +120,7 @@ function countWait(election) {
 
 function whatComes(election) {
   const { status = "open", closes_at: closes, count_waits: waits } = election;
+  if (isPaused(election)) return notice({ title: t("vote.stopped.paused"), text: t("vote.stopped.paused.text") });
   if (status === "open" && waits) return nothing;
   if (status === "open")
     return html`<p>${closes ? t("vote.results", { time: moment(closes, election) }) : t("vote.results.later")}</p>`;
@@ -137,6 +135,7 @@ function whatComes(election) {
 function stopped(booth, { other, done, next }) {
   const { kind, values } = reason(booth);
   const ways = { roll: ["vote.stopped.other", other], draft: ["vote.stopped.again", next] };
+  ways.paused = ways.draft;
   const isRestored = kind === "cancelled" && booth.shown.after_restore === "cancelled";
   if (booth.shown?.replaced_by) ways.cancelled = isRestored ? ways.draft : ["replacement", next];
   const [label, onClick] = ways[kind] ?? [booth.shown?.status === "tallied" ? "vote.result" : "vote.see", done];
@@ -146,6 +145,7 @@ function stopped(booth, { other, done, next }) {
     <p>${kind === "refused" ? booth.problem : t(isRestored ? "restored.cancelled" : `vote.stopped.${kind}.text`, values)}</p>
     ${isRestored && booth.shown.replaced_by ? html`<p>${t("vote.restored.wait")}</p>` : nothing}
     ${kind === "closed" && booth.isLeftUnsent ? notice({ kind: "warn", text: t("vote.stopped.unsent") }) : nothing}
+    ${kind === "paused" && booth.hasUncastBallot ? notice({ kind: "warn", text: t("vote.stopped.paused.kept") }) : nothing}
     ${kind === "closed" ? countWait(booth.shown) : nothing}
     <div class="actions">${button(t(label), { kind: "main", onClick })}</div>
   `;
@@ -154,6 +154,7 @@ function stopped(booth, { other, done, next }) {
 /** @param {Booth} booth */
 function reason(booth) {
   const { status, opens_at: opens } = booth.shown ?? {};
+  if (isPaused(booth.shown)) return { kind: "paused", values: {} };
   if (booth.problem) return { kind: "refused", values: {} };
   if (["closed", "published", "tallied"].includes(status)) return { kind: "closed", values: {} };
   if (status === "cancelled") return { kind: "cancelled", values: {} };

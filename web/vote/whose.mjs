@@ -23,6 +23,7 @@ export function storeOf(store, member) {
     load: async (name) => recorded.get(name) ?? store.load(own(name)),
     save(name, secrets) {
       if (secrets.recorded) recorded.set(name, secrets);
+      else recorded.delete(name);
       return store.save(own(name), secrets.recorded ? { isCast: true } : secrets);
     },
     async remove(name) {

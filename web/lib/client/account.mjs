@@ -39,6 +39,8 @@ export class Account {
   onlyMembers = false;
   /** Whether the nodes have refused the personal link that was to sign in. */
   hasLinkEnded = false;
+  /** Whether it goes on when a restore has lost entries that it saw. Our pages reload instead. */
+  followsRollbacks = false;
   /** What mails go by: the `election` that a code is for, and the reader's `language`. @type {() => {election?: string, language?: string}} */
   occasion = () => ({});
   /** Called when the nodes no longer renew the login. @type {(user: User) => void} */
@@ -235,6 +237,10 @@ export class Account {
     try {
       return await this.#send(method, path, body, more, options);
     } catch (error) {
+      if (error.isRollback && this.followsRollbacks) {
+        this.#index = 0;
+        return this.#sendSignedIn(method, path, body, more, options);
+      }
       if (!this.link || !isSignedOut(error)) throw error;
       await this.confirm(); // A personal link outlasts the key that signed its token.
       return this.#send(method, path, body, more, options);

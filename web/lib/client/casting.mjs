@@ -33,8 +33,8 @@ export function standingOf(member, kept, scheme, shown) {
   if (member.represented) return "represented";
   if (member.on_paper) return "on_paper";
   if (kept?.body) return "sealed";
-  if (kept?.isCast || (member.credential_issued && scheme.isCast(shown))) return "voted";
-  return member.credential_issued ? "begun" : "unvoted";
+  if (!member.credential_issued) return "unvoted"; // Whatever this device remembers, a restore has lost it.
+  return kept?.isCast || scheme.isCast(shown) ? "voted" : "begun";
 }
 
 /**
@@ -43,10 +43,12 @@ export function standingOf(member, kept, scheme, shown) {
  * @param {Schemas["ElectionView"]} shown @param {Schemas["ElectorView"]} member
  * @returns {Promise<Election>}
  */
-export async function provenElection(voter, shown, { weight, group }) {
+export async function provenElection(voter, shown, { weight, group, credential_issued: hasBegun }) {
   const election = await voter.believe(shown.id, { ...shown, weight, group });
   // Only now is it proven that the log has another opening than the one that the device knows.
-  if ((await voter.store.load(shown.id)) && !(await keptVote(voter.store, shown))) await voter.store.remove(shown.id);
+  const kept = await voter.store.load(shown.id);
+  const isOutdated = kept && (!(await keptVote(voter.store, shown)) || (kept.isCast && !hasBegun));
+  if (isOutdated) await voter.store.remove(shown.id);
   return election;
 }
 

@@ -14,7 +14,7 @@ import { followEvents } from "./events.mjs";
 import { Log } from "./log.mjs";
 import { LoginStore } from "./login-store.mjs";
 import { NoAnswer, Refused, UnconfirmedRecovery, Untrusted } from "./nodes.mjs";
-import { bestStore, memoryStore, partOf } from "./store.mjs";
+import { bestStore, lostRecordOf, lostVotes, memoryStore, partOf } from "./store.mjs";
 import { holderOf } from "./voting-code.mjs";
 
 export { NoAnswer, Refused, UnconfirmedRecovery, Untrusted };
@@ -82,6 +82,7 @@ export class Ballot {
   constructor(nodes, { casts = nodes, genesis, keepLogin = false, acceptedRecoveries = [] } = {}) {
     const urls = baseUrls(nodes);
     this.account = new Account(urls, keepLogin ? new LoginStore(false, true, `ballot login at ${urls[0]}`) : memory());
+    this.account.followsRollbacks = true;
     this.#used = keepLogin ? inTab(`ballot elections at ${urls[0]}`) : /** @type {Kept<any>} */ (memory());
     this.casts = baseUrls(casts);
     this.genesis = genesis;
@@ -163,6 +164,7 @@ export class Ballot {
         const store = await this.#storeOf(member);
         // A ballot that is still on its way stays, because the vote would be lost with it.
         if ((await store.load(id))?.recorded) await store.remove(id);
+        await store.remove(lostRecordOf(id));
       }
     }
     const leaving = this.account.leave();
@@ -191,7 +193,7 @@ export class Ballot {
 
   /**
    * Casts a ballot, and returns once a majority of the servers is proven to have recorded it. After NoAnswer, call it
-   * again: the same ballot is sent. A vote that was cast stays as it is.
+   * again: the same ballot is sent. A vote that was cast stays as it is, and is sent again if a restore has lost it.
    * @param {string} id @param {Answer[]} answers @param {Whose} [whose]
    * @returns {Promise<Recorded>}
    */
@@ -204,7 +206,11 @@ export class Ballot {
     Object.assign(voter, { member: member.id, code });
     await this.#adoptEarlierVote(voter, shown, member);
     const kept = await keptVote(store, shown);
-    if (kept?.recorded) return { ...kept.recorded, alreadyCast: true };
+    if (kept?.recorded) {
+      if (!(await voter.isLost(id))) return { ...kept.recorded, alreadyCast: true };
+      await this.#prepareResend(voter, id, whose);
+      return this.vote(id, answers, whose);
+    }
 
     const [standing, ballot, given] = [
       standingOf(member, kept, scheme, shown),
@@ -213,7 +219,7 @@ export class Ballot {
     ];
     if (CANNOT_VOTE[standing]) throw refused(409, ...CANNOT_VOTE[standing]);
     if (standing !== "sealed") {
-      if (shown.status !== "open") throw notOpen(shown);
+      if (shown.status !== "open" || shown.after_restore === "paused") throw notOpen(shown);
       if (member.key && !code) throw refused(403, "CodeNeeded", "this member needs the voting code");
       const election = await provenElection(voter, shown, member);
       const marks = marksOf(election.definition.questions, answers);
@@ -221,15 +227,31 @@ export class Ballot {
       if (outcome === "elsewhere") throw refused(409, "AlreadyIssued", "this vote was begun on another device");
       if (outcome === "sealed") this.#unsettled.set(ballot, given);
     }
-    const recorded = await voter.cast(id);
+    const recorded = await voter.cast(id).catch(async (error) => {
+      if (error.refusal !== "SignInToCast") throw error;
+      await this.#prepareResend(voter, id, whose);
+      return voter.cast(id);
+    });
     const alreadyCast = this.#unsettled.get(ballot) !== given;
     this.#unsettled.delete(ballot);
     return { ...recorded, alreadyCast };
   }
 
   /**
-   * The receipt of a vote that this login cast here, as the text of a file. With blind signatures, it shows the vote
-   * after the count.
+   * Prepares a ballot that a restore has lost, or that was sealed before one.
+   * @param {any} voter @param {string} id @param {Whose} whose
+   */
+  async #prepareResend(voter, id, whose) {
+    const { shown, member } = await this.#find(id, whose);
+    if (!shown.eid || shown.status === "cancelled") throw notOpen(shown);
+    const election = await provenElection(voter, shown, member);
+    // The restore may have lost the opening too. Then the member votes anew.
+    if (await voter.secrets(id)) await voter.prepareResend(election, member.credential_issued);
+  }
+
+  /**
+   * The newest receipt of a vote that this login cast here, as the text of a file, even if a restore has lost the ballot.
+   * With blind signatures, it shows the vote after the count.
    * @param {string} id @param {Whose} [whose] @returns {Promise<string>}
    */
   async receipt(id, whose = {}) {
@@ -237,8 +259,18 @@ export class Ballot {
     const earlier = await (await this.#device).load(id);
     const isOwn = !found || earlier?.castFor === found.member.id;
     const kept = (found && (await (await this.#storeOf(found.member)).load(id))) ?? (isOwn ? earlier : undefined);
-    if (!kept?.receipt) throw refused(404, "NoReceipt", "this browser has no receipt of this member's vote");
-    return (await loadVoting(null, kept)).receiptFile(kept);
+    const text = kept?.receipt ? await receiptFile(kept) : found && (await this.lostReceipts(id, whose)).at(-1);
+    if (!text) throw refused(404, "NoReceipt", "this browser has no receipt of this member's vote");
+    return text;
+  }
+
+  /**
+   * The receipts that `vote` has set aside to send a lost ballot again, the oldest first. They prove the loss.
+   * @param {string} id @param {Whose} [whose] @returns {Promise<string[]>}
+   */
+  async lostReceipts(id, whose = {}) {
+    const { member } = await this.#find(id, whose, this.#seen.get(id));
+    return Promise.all((await lostVotes(await this.#storeOf(member), id)).map(receiptFile));
   }
 
   /** The count with every round, and what it decides. @param {string} id @returns {Promise<Results>} */
@@ -325,6 +357,9 @@ export class Ballot {
   }
 }
 
+/** @param {any} kept */
+const receiptFile = async (kept) => (await loadVoting(null, kept)).receiptFile(kept);
+
 /** @param {string | string[]} addresses */
 const baseUrls = (addresses) => [addresses].flat().map((url) => url.replace(/(^|[^/])(\/api)?\/*$/, "$1"));
 
@@ -367,6 +402,7 @@ function typedCode(typed) {
 /** @param {Election} election */
 function notOpen({ status }) {
   if (status === "cancelled") return refused(410, "ElectionCancelled", "the election was cancelled");
+  if (status === "open") return refused(409, "ElectionPaused", "the organiser has not resumed the election yet");
   const isOver = ["closed", "published", "tallied"].includes(status);
   return refused(isOver ? 410 : 409, isOver ? "ElectionClosed" : "ElectionNotOpen", `the election is ${status}`);
 }

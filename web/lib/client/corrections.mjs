@@ -4,19 +4,24 @@ import { equal } from "../format/bytes.mjs";
 import { unpack } from "../format/msgpack.mjs";
 import { demand } from "./reader.mjs";
 
-const KINDS = { started_early: "ElectionStartedEarly", deadline_moved: "DeadlineMoved", notice: "NoticeShown" };
+const KINDS = {
+  started_early: "ElectionStartedEarly",
+  deadline_moved: "DeadlineMoved",
+  notice: "NoticeShown",
+  resumed: "ElectionResumed",
+};
 const CANDIDACIES = { withdrawn: "CandidateWithdrawn", reinstated: "CandidateReinstated" };
 
 /**
  * { opensUs, closesUs, notice } of the election with this eid and definition. If a candidate has ever withdrawn, also
  * `withdrawn`: for each question, the names of those who have now. If a statement was added, also `statements`: for each
- * question, the texts by option. Throws Untrusted, NoAnswer.
+ * question, the texts by option. If it went on after a restore, also `isResumed`. Throws Untrusted, NoAnswer.
  * @param {(index: number) => Promise<any>} proven Gives an entry that is proven to be in the log.
  * @param {{kind: string, index: number}[]} corrections As a node shows them.
  */
 export async function corrected(proven, corrections, eid, definition) {
   const { opensUs, closesUs } = definition;
-  /** @type {{opensUs: number, closesUs: number, notice: string, statements?: Record<number, string>[]}} */
+  /** @type {{opensUs: number, closesUs: number, notice: string, statements?: Record<number, string>[], isResumed?: true}} */
   const found = { opensUs, closesUs, notice: "" };
   const since = corrections.map(({ kind }) => kind).lastIndexOf("back_to_draft") + 1;
   const read = async ({ kind, index }, name) => {
@@ -34,6 +39,7 @@ export async function corrected(proven, corrections, eid, definition) {
     if (!newest) continue;
     const { entry, fields } = await read(newest, name);
     if (kind === "notice") found.notice = String(fields.get("text"));
+    else if (kind === "resumed") found.isResumed = true;
     else if (kind === "started_early") found.opensUs = Math.min(opensUs, Number(entry.timeUs));
     else if (closesUs) found.closesUs = Math.max(closesUs, Number(fields.get("closes_us")));
   }

@@ -2,12 +2,12 @@
 
 import { verifyPss } from "../cryptography/rsa.mjs";
 import { sha256 } from "../cryptography/sha256.mjs";
-import { hex, unbase64url } from "../format/bytes.mjs";
+import { equal, hex, unbase64url } from "../format/bytes.mjs";
 import { readNote, verifyNote } from "../format/checkpoint.mjs";
 import { frame, parseFrame } from "../format/frame.mjs";
-import { RECOVERED, typed, voters } from "../format/members.mjs";
+import { isRestore, RECOVERED, typed, voters } from "../format/members.mjs";
 import { isConsistent, isIncluded, leafHash } from "../format/merkle.mjs";
-import { checkReceipt, checkRecordedFor, foundersOf, noteOf } from "../format/receipt.mjs";
+import { checkReceipt, checkRecordedFor, foundersOf, leafOf, noteOf } from "../format/receipt.mjs";
 import { changesOf, readAccepted } from "./changes.mjs";
 import { NoAnswer, UnconfirmedRecovery } from "./nodes.mjs";
 import { demand, Reader } from "./reader.mjs";
@@ -162,6 +162,29 @@ export class Log {
     return { index, signers: checkpoint.signers, servers: voters(members).length };
   }
 
+  /**
+   * Tells whether a recovery has lost the entry of a receipt that was checked earlier. Throws as `entry`.
+   * A question about the entry itself shows whose it is, so that is the last resort.
+   * @param {Uint8Array} text @param {number} index The entry's.
+   */
+  async hasLost(text, index) {
+    await this.#follow(await this.reader.checkpoint());
+    if (!this.#recoveries.length) return false;
+    const newest = this.#newest;
+    const { size, root } = readNote(noteOf(text));
+    if (size <= newest.size && (await this.#isPrefix({ size: Number(size), root }, newest))) return false;
+    return index > newest.size || !equal(await this.#provenLeaf(index, newest), leafOf(text));
+  }
+
+  /** Finds an entry's hash in the proof that adds it to the tree. Reading the entry may need a login. */
+  async #provenLeaf(index, { size, root }) {
+    const hashes = await this.reader.consistency(index - 1, index);
+    const proof = await this.reader.inclusion(index, size);
+    const leaf = hashes.find((hash) => isIncluded(hash, index - 1, size, proof, root));
+    demand(leaf, `entry ${index} is not in the log`);
+    return leaf;
+  }
+
   /** The names of those who sign for the log, once this note is believed. Throws Untrusted, NoteError, NoAnswer. */
   async follow(note) {
     return voters(await this.#follow(note)).map(({ name }) => name);
@@ -202,10 +225,15 @@ export class Log {
     }
   }
 
-  /** Tells whether this is an accepted recovery that is new here, and vouches for less than has been seen. */
-  #excusesLoss({ kind, hash, fields }) {
-    const isNew = this.acceptedRecoveries.includes(hex(hash)) && !this.#recoveries.includes(hex(hash));
-    return kind === RECOVERED && isNew && typed(fields, "committed", "int") < this.#newest.size;
+  /**
+   * Tells whether this recovery is new here, and vouches for less than has been seen. It must be accepted, or a restore of
+   * the lone node that is believed now: a second restore may lose the first.
+   */
+  #excusesLoss(entry) {
+    const hash = hex(entry.hash);
+    if (entry.kind !== RECOVERED || this.#recoveries.includes(hash)) return false;
+    const isAllowed = this.acceptedRecoveries.includes(hash) || isRestore(entry, this.members);
+    return isAllowed && typed(entry.fields, "committed", "int") < this.#newest.size;
   }
 
   /** Verifies a note with the changes that lead to it, remembers both, and returns the members who signed it. */
@@ -225,8 +253,12 @@ export class Log {
 
   async #continues(one, other) {
     const [older, newer] = [one, other].sort((a, b) => a.size - b.size);
+    demand(await this.#isPrefix(older, newer), "the nodes show two different logs");
+  }
+
+  async #isPrefix(older, newer) {
     const proof = await this.reader.consistency(older.size, newer.size);
-    demand(isConsistent(older.size, newer.size, older.root, newer.root, proof), "the nodes show two different logs");
+    return isConsistent(older.size, newer.size, older.root, newer.root, proof);
   }
 
   async #included({ index, leaf }, { size, root }) {

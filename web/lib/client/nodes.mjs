@@ -2,6 +2,9 @@
 
 /** A node's final word. Decide by `refusal`, a fixed name; the message is for people. */
 export class Refused extends Error {
+  /** Whether the request named an entry that the log no longer has, as after a restore from a backup. */
+  isRollback = false;
+
   /**
    * @param {{status?: number, refusal?: string, detail?: string, election?: string, cause?: string,
    *   values?: Record<string, number | string | string[]>, field?: string}} problem
@@ -154,10 +157,10 @@ async function sendTo(node, path, options, limitMs) {
   if (response.status >= 500 || [408, 429].includes(response.status)) {
     throw new NoAnswer(problem.detail ?? `status ${response.status}`, Number(response.headers.get("Retry-After")));
   }
-  if (problem.refusal === "BadRange" && ledgerIndex(options) > ledgerIndex(response))
-    network.dispatchEvent(new Event("rollback"));
+  const isRollback = problem.refusal === "BadRange" && ledgerIndex(options) > ledgerIndex(response);
+  if (isRollback) network.dispatchEvent(new Event("rollback"));
   const election = response.headers.get("Ballot-Election") ?? undefined;
-  throw new Refused({ status: response.status, refusal: "", election, ...problem });
+  throw Object.assign(new Refused({ status: response.status, refusal: "", election, ...problem }), { isRollback });
 }
 
 /**

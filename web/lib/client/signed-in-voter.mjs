@@ -37,6 +37,10 @@ function idsOf({ castFor, signedAs }) {
   return { voter: bytesOf(castFor), ...(signedAs && { holder: bytesOf(signedAs) }) };
 }
 
+/** Tells whether a ballot is refused for good. After a restore, the election may still go on. @param {unknown} error */
+const isFinal = (error) =>
+  error instanceof Refused && !isSignedOut(error) && !error.isRollback && error.refusal !== "ElectionPaused";
+
 /** A scheme's subclass has `path` and `seal`, and may have `fieldsOf`. */
 export class SignedInVoter extends BaseVoter {
   /** Where the ballot is sent, below the election's address. */
@@ -112,7 +116,7 @@ export class SignedInVoter extends BaseVoter {
     };
     const answer = await this.account.post(`/api/elections/${id}/${this.path}`, request).catch(async (error) => {
       // A ballot that is refused for good must not stand in the way of another, nor be cast later without asking.
-      if (error instanceof Refused && !isSignedOut(error)) await this.#discardUnrecorded(id);
+      if (isFinal(error)) await this.#discardUnrecorded(id);
       throw error;
     });
     return this.takeReceipt(id, answer, { ...idsOf(kept), ...this.fieldsOf(kept), signature });

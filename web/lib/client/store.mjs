@@ -71,6 +71,16 @@ export function memoryStore() {
   };
 }
 
+/** Names the record of an election's newest lost receipt, which has the one before as `earlier`. @param {string} id */
+export const lostRecordOf = (id) => `lost in ${id}`;
+
+/** Returns the votes whose receipts were set aside as lost, the oldest first. @param {Store} store @param {string} id */
+export async function lostVotes(store, id) {
+  const votes = [];
+  for (let vote = await store.load(lostRecordOf(id)); vote?.receipt; vote = vote.earlier) votes.unshift(vote);
+  return votes;
+}
+
 /** The records whose names end with `whose`. @param {Store} store @returns {Store} */
 export const partOf = (store, whose) => ({
   lasts: store.lasts,

@@ -8,7 +8,7 @@ import { unpack } from "../format/msgpack.mjs";
 import { OutOfTime } from "../format/receipt.mjs";
 import { anonymous, readStatus } from "./account.mjs";
 import { demand } from "./reader.mjs";
-import { alone } from "./store.mjs";
+import { alone, lostRecordOf } from "./store.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -25,8 +25,7 @@ import { alone } from "./store.mjs";
  * @property {string} [group] The voter's.
  * @property {string} [holder] The id of the voter whose code it is.
  * @property {{opensUs: number, closesUs: number, notice: string, withdrawn?: string[][],
- *   statements?: Record<number, string>[]}} [corrected] Where something
- *   was corrected.
+ *   statements?: Record<number, string>[], isResumed?: true}} [corrected] Where something was corrected.
  */
 
 export const loadVotingCode = () => import("./voting-code.mjs");
@@ -84,7 +83,7 @@ export class BaseVoter {
     const { origin, genesis } = definition;
     demand(origin === this.log.origin && genesis === hex(this.log.genesis), "the election is another log's");
     const kept = await this.secrets(id);
-    if (!kept || !equal(kept.eid, eid)) await this.log.confirmOpening(unbase64url(id), eid);
+    if (!kept?.eid || !equal(kept.eid, eid)) await this.log.confirmOpening(unbase64url(id), eid);
     const weight = Math.round(/** @type {number} */ (shown.weight) * 10 ** (definition.decimals ?? 0));
     const corrected = await this.#corrected(shown, eid, definition, true);
     const election = { id, eid, data, definition, weight, group: shown.group ?? "", corrected };
@@ -136,13 +135,29 @@ export class BaseVoter {
       return check((await this.#corrected({ corrections }, eid, definition, false)) ?? definition);
     });
     demand(recorded.index === answer.index, "the receipt is for another place than the answer says");
-    const { acceptedRecoveries } = this.log; // Only a later recovery can lose this ballot.
-    await this.keep(id, {
-      receipt: answer.receipt,
-      recorded,
-      ...(acceptedRecoveries?.length && { acceptedRecoveries }),
-    });
+    await this.keep(id, { receipt: answer.receipt, recorded });
     return recorded;
+  }
+
+  /** Tells whether a recovery has lost the ballot whose receipt is kept. Throws Untrusted, NoAnswer. @param {string} id */
+  async isLost(id) {
+    const kept = await this.secrets(id);
+    return Boolean(kept?.recorded) && this.log.hasLost(utf8(kept.receipt), kept.recorded.index);
+  }
+
+  /**
+   * Lets `cast` send a ballot again that the log does not have. Its receipt stays as evidence, in a record of its own.
+   * @param {Election} election @param {boolean} _hasBegun Whether the nodes say that the member has begun to vote.
+   */
+  async prepareResend({ id }, _hasBegun) {
+    await alone(id, async () => {
+      const { receipt, recorded, ...unsent } = await this.secrets(id);
+      if (!recorded) return;
+      const { eid, definition, body } = unsent;
+      const earlier = await this.store.load(lostRecordOf(id));
+      await this.store.save(lostRecordOf(id), { eid, definition, body, receipt, recorded, earlier });
+      await this.store.save(id, unsent);
+    });
   }
 
   /**

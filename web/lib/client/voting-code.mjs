@@ -9,6 +9,7 @@ import {
   noticing,
   ORDER_BYTES,
   opening,
+  resuming,
   STARTING,
   withdrawing,
 } from "../format/orders.mjs";
@@ -49,6 +50,7 @@ export async function demandOrganiser(code, { id, eid, definition }, order, acce
 
 const CORRECTIONS = {
   started_early: () => STARTING,
+  resumed: (fields) => resuming(fields.get("pause")),
   deadline_moved: (fields) => extending(fields.get("closes_us")),
   notice: (fields) => noticing(fields.get("text")),
   withdrawn: (fields) => withdrawing(fields.get("question"), fields.get("name")),

@@ -3,7 +3,7 @@
 // Everything secret is stored before anything of it is sent, so every step may be taken again after a crash, and in two
 // tabs at once: both find the same secrets and send the same bytes.
 
-import { NoAnswer, preconnect, send } from "../../lib/client/nodes.mjs";
+import { NoAnswer, preconnect, Refused, send } from "../../lib/client/nodes.mjs";
 import { demand } from "../../lib/client/reader.mjs";
 import { alone } from "../../lib/client/store.mjs";
 import { BaseVoter, loadVotingCode } from "../../lib/client/voter.mjs";
@@ -23,6 +23,7 @@ import { readFile, votingFile } from "./wallet.mjs";
  * @typedef {object} Registrar
  * @property {Uint8Array} registrar The key that signs this voter's credential.
  * @property {Uint8Array} [lead] What its prefix must begin with.
+ * @property {string} [elector] The id of the member whose vote it is.
  * @typedef {import("../../lib/client/voter.mjs").Election & Registrar} Election
  *
  * @typedef {object} Secrets What is kept of one vote, under the election's id.
@@ -34,6 +35,8 @@ import { readFile, votingFile } from "./wallet.mjs";
  * @property {Uint8Array} definition
  * @property {Election["corrected"]} [corrected]
  * @property {string} [voter] Whose they are, until there is a credential: two people may sign in at one browser.
+ * @property {string} [castFor] The member with whose login the ballot goes. It is set only once the log has proven a
+ *   resumption: see `cast`.
  * @property {string} [code] Opens the copy that the nodes keep for another device.
  * @property {Uint8Array} [credential]
  * @property {Uint8Array} [body] The sealed ballot: from now on nothing else may be cast.
@@ -52,12 +55,15 @@ export class Voter extends BaseVoter {
 
   /** @param {string} id @param {any} [shown] @returns {Promise<Election>} */
   async believe(id, shown) {
+    shown ??= await this.account.get(`/api/elections/${id}`);
     const election = await super.believe(id, shown);
     const { definition, weight, group } = election;
     const number = definition.registrars.length > 1 ? registrarFor(definition, weight, group) : 0;
     demand(number >= 0, "no key for the weight of this voter");
     const lead = leadOf(definition, number);
-    return { ...election, group: groupOf(definition, lead), registrar: unhex(definition.registrars[number].n), lead };
+    const registrar = unhex(definition.registrars[number].n);
+    const elector = this.member || election.holder || shown.voters?.[0]?.id;
+    return { ...election, group: groupOf(definition, lead), registrar, lead, elector };
   }
 
   /** The credential is issued once, to the device that asks first. @param {Election} election */
@@ -95,31 +101,56 @@ export class Voter extends BaseVoter {
 
   /** From now on only these secrets can vote: ask just before the cast. @param {Election} election */
   async askCredential(election) {
-    const { id, eid, registrar } = election;
+    const { id } = election;
     const secrets = await alone(id, async () => {
       const kept = await this.#begin(election);
       // It is a second copy, and the vote does not wait for it.
       return !this.leavesCopy || kept.code || kept.credential ? kept : this.#leaveKeepsake(id, kept).catch(() => kept);
     });
     if (election.corrected) await this.keep(id, { corrected: election.corrected });
-    if (secrets.credential) return;
+    if (!secrets.credential) await this.#fetchCredential(election, secrets);
+    if (election.corrected?.isResumed && !secrets.body) await this.keep(id, { castFor: election.elector });
+  }
+
+  /** @param {Election} election @param {Secrets} secrets */
+  async #fetchCredential(election, secrets) {
+    const { id, eid, registrar } = election;
     const { blinded, key, prefix, unblinder } = secrets;
-    const voter = this.member || election.holder;
-    const body = {
-      blinded: base64url(blinded),
-      refresh_token: this.account.refreshToken,
-      voter,
-      signature:
-        this.code && voter
-          ? await (await loadVotingCode()).signRequest(this.code, election, voter, blinded)
-          : undefined,
-    };
-    const reply = await this.account.post(`/api/elections/${id}/credential`, body);
+    const route = election.corrected?.isResumed ? "unrecorded-credential" : "credential";
+    const request = await this.#credentialRequest(election, this.member || election.holder, blinded);
+    const reply = await this.account.post(`/api/elections/${id}/${route}`, request);
     const prepared = concat(prefix, frame("credential", eid, key.n));
     const credential = await unblind(registrar, prepared, unbase64url(reply.blind_sig), unblinder);
     await alone(id, async () => {
       if (!(await this.secrets(id))?.credential) await this.#replace(id, { ...secrets, credential, voter: undefined });
     });
+  }
+
+  /** @param {{id: string, eid: Uint8Array}} election @param {string | undefined} voter @param {Uint8Array} blinded */
+  async #credentialRequest(election, voter, blinded) {
+    const signature =
+      this.code && voter ? await (await loadVotingCode()).signRequest(this.code, election, voter, blinded) : undefined;
+    return { blinded: base64url(blinded), refresh_token: this.account.refreshToken, voter, signature };
+  }
+
+  /**
+   * Also lets `cast` send the ballot with the login, so tell the voter first. Throws Refused (BallotLost, AlreadyIssued).
+   * @param {Election} election @param {boolean} hasBegun
+   */
+  async prepareResend(election, hasBegun) {
+    const { id, corrected, elector } = election;
+    if (!corrected?.isResumed) {
+      const detail =
+        "a restore has lost the ballot, which can be sent again only if the organiser resumes the election";
+      throw new Refused({ status: 409, refusal: "BallotLost", detail });
+    }
+    // The nodes would refuse it, and learn whose it is for nothing.
+    if (hasBegun && !(await this.secrets(id)).castFor) {
+      const detail = "this member began to vote before the backup, or has voted on another device since";
+      throw new Refused({ status: 409, refusal: "AlreadyIssued", detail });
+    }
+    await this.keep(id, { corrected, castFor: elector });
+    await super.prepareResend(election, hasBegun);
   }
 
   /** The secrets of whoever is signed in, made now if there are none. Nothing is sent. @param {Election} election */
@@ -215,11 +246,22 @@ export class Voter extends BaseVoter {
    *
    * A page cannot open a connection of its own for the cast, but a browser shares none between two names (save over
    * HTTP/2, where one certificate has both): `casting` are names of nodes to which this page never says who its user is.
+   *
+   * After a resumption, a ballot needs the login. It goes without one first, because the backup may have it.
    */
   async cast(id) {
     const { answer } = await this.dispatch(id);
-    const receipt = await answer.finally(() => (this.#request = null));
+    const receipt = await answer.finally(() => (this.#request = null)).catch((error) => this.#castSignedIn(id, error));
     return this.takeReceipt(id, receipt);
+  }
+
+  /** Throws the `refusal` again, unless it asks for the login and the log has proven a resumption. */
+  async #castSignedIn(id, refusal) {
+    const { eid, blinded, body, castFor } = await this.secrets(id);
+    if (refusal.refusal !== "SignInToCast" || !castFor) throw refusal;
+    await this.account.accessToken(); // Renewing it replaces the refresh token.
+    const request = await this.#credentialRequest({ id, eid }, castFor, blinded);
+    return this.account.post(`/api/elections/${id}/signed-in-ballot`, { ...request, ballot: base64url(body) });
   }
 
   /** Starts sending the sealed ballot, which then outlives the page if it is small enough. `cast` takes the answer. */

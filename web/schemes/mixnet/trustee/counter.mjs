@@ -38,6 +38,7 @@ import { fingerprintsOf, mixnetPath } from "./key-making.mjs";
  * @property {number} countedBeforeMs The time for which the count was set if the organiser started it earlier, or 0.
  * @property {number} lateVoters Who was added or replaced after the opening.
  * @property {number} newCodes The voting codes that were replaced after the opening.
+ * @property {boolean} isResumed It went on after a restore, which is safe only if it was never counted before.
  * @property {boolean} isApproved This device has recorded the trustee's approval.
  * @property {boolean} hasTakenPart The log has a step that the trustee signed for this input.
  *
@@ -218,5 +219,6 @@ function irregularities(election) {
     countedBeforeMs: isCountedEarly(election) ? countsAtMs(election) : 0,
     lateVoters: total("voters_added", "voters_replaced"),
     newCodes: total("codes_replaced"),
+    isResumed: election.resumedAt > 0,
   };
 }

@@ -75,14 +75,15 @@ function facts(review) {
 export const ballotsIn = ({ classes }) => classes.reduce((sum, { ballots }) => sum + ballots, 0);
 
 /** A sentence for each way in which the count could reveal a vote. @param {Review} review */
-export function doubtsAbout({ lateVoters, newCodes, exposed }) {
+export function doubtsAbout({ lateVoters, newCodes, exposed, isResumed }) {
   const causes = [...new Set(exposed.map(({ cause }) => cause))];
   const exposures = causes.map((cause) => {
     const number = exposed.reduce((sum, set) => sum + (set.cause === cause ? set.ballots : 0), 0);
     return t(cause === "turnout" ? "mix.few" : `mix.few.${cause}`, { number });
   });
   const late = lateVoters ? [t("mix.late", { number: lateVoters })] : [];
-  return [...late, ...(newCodes ? [t("mix.codes", { number: newCodes })] : []), ...exposures];
+  const resumption = isResumed ? [t("mix.resumed")] : [];
+  return [...resumption, ...late, ...(newCodes ? [t("mix.codes", { number: newCodes })] : []), ...exposures];
 }
 
 /** @param {Review["classes"]} classes */
@@ -100,7 +101,7 @@ function classTable(classes) {
 }
 
 /** This device has no record of a count, so only the trustee knows whether there was one. @param {Session} session @param {Counting} counting @param {Review} review */
-function question(session, counting, { hasTakenPart }) {
+function question(session, counting, { hasTakenPart, isResumed }) {
   /** @param {string} label */
   const go = (label) => button(t(label), { kind: "main", onClick: () => session.approve(counting) });
   /** @param {string} label @param {() => void} change */
@@ -112,6 +113,11 @@ function question(session, counting, { hasTakenPart }) {
     return button(t(label), { onClick });
   };
   if (hasTakenPart) return html`<p>${t("mix.begun")}</p><div class="actions">${go("mix.go")}</div>`;
+  if (isResumed && !counting.wasNeverCounted) {
+    const never = other("mix.resumed.no", () => (counting.wasNeverCounted = true));
+    const refuse = other("mix.resumed.yes", () => (session.refusal = t("mix.refused.resumed")));
+    return html`<p>${t("mix.resumed.question")}</p><div class="actions">${never}${refuse}</div>`;
+  }
   if (!counting.wasCountedBefore) {
     return html`<p>${t("mix.before")}</p>
       <div class="actions">${go("mix.before.no")}${other("mix.before.yes", () => (counting.wasCountedBefore = true))}</div>`;

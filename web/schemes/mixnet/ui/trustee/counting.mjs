@@ -15,6 +15,8 @@ export class Counting {
   task = null;
   /** Whether the trustee said that they have counted this election on another device. */
   wasCountedBefore = false;
+  /** Whether the trustee said that nobody counted this election before the restore. */
+  wasNeverCounted = false;
   /** When the page last saw the count move on. */
   changedAt = Date.now();
   /** @type {Counter | null} */
