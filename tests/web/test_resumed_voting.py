@@ -11,7 +11,7 @@ from tests.stories.people import look, press, review, says, vote
 from tests.stories.trustees import agree_to_count
 from tests.support.coded import Coded, in_days
 from tests.support.links import mailed_link
-from tests.support.mix_town import open_mixnet
+from tests.support.mix_town import invite_trustees, make_keys, open_mixnet
 from tests.support.pages.booth import sign_in
 from tests.support.pages.letters import link_of
 from tests.support.pages.trustees import make_key, open_key
@@ -160,7 +160,7 @@ async def test_a_blind_ballot_goes_only_with_its_own_voters_login_and_her_consen
     stranded = await reconnect(stranded)
     await press(stranded, SEND_AGAIN)
     await sign_in(stranded, town, emails[0])
-    await says(stranded, "you cannot vote any more. Please tell the organiser")
+    await says(stranded, "You cannot vote any more. Please tell the organiser")
     await look(stranded, "stranded")
     assert "signed-in-ballot" not in asked
 
@@ -242,9 +242,45 @@ async def test_a_personal_link_outlasts_two_restores_of_one_backup(pages, stack,
 
 
 @pytest.mark.extended
-async def test_a_voting_code_sends_its_lost_ballot_again(pages, stack):
+async def test_a_vote_moves_to_another_device_after_the_resumption(pages, stack):
     town = pages.town
-    coded = await Coded.opened(town, scheme="open", closes_at=in_days(30).isoformat())
+    [email] = addresses(town, 1)
+    election = await opened(town, [email])
+    await restore_town(town, pause=True)
+    await town.organiser.resume(election)
+    phone = await booth(pages, stack, election, email)
+    await review(phone, ["Banana"])
+    await press(phone, "Finish on another device")
+    async with pages.at(await phone.inner_text("#link")) as laptop:
+        await sign_in(laptop, town, email)
+        await vote(laptop, ["Apple"])
+    await press(phone, "Cast my vote")
+    await says(phone, "You have already voted")
+    assert await counts(town, election) == [1, 0, 0]
+
+
+@pytest.mark.extended
+async def test_a_restore_without_a_pause_leaves_the_lost_receipt(pages, stack):
+    town = pages.town
+    [email] = addresses(town, 1)
+    election = await opened(town, [email])
+    backup = await back_up_town(town)
+    phone = await booth(pages, stack, election, email)
+    await vote(phone, ["Banana"])
+    await restore_town(town, backup)
+    await phone.reload()
+    await says(phone, "This vote was cancelled")
+    assert (await saved(phone, SAVE_LOST))["receipt"]
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("scheme", ["open", "mixnet"])
+async def test_a_voting_code_sends_its_lost_ballot_again(pages, stack, scheme):
+    town = pages.town
+    coded = await Coded.drafted(town, scheme=scheme, closes_at=in_days(30).isoformat())
+    if scheme == "mixnet":
+        await make_keys(town, await invite_trustees(town, coded.id, 1))
+    await coded.open()
     backup = await back_up_town(town)
     phone = await stack.enter_async_context(pages.at(link_of(coded, 0), "phone"))
     await vote(phone, ["Banana"])
@@ -285,6 +321,35 @@ async def test_a_holder_casts_a_lost_ballot_for_her_member_again(pages, stack, s
     await sign_in(phone, town, holder)
     await vote_for_member(phone)
     assert await town.cast_count(election) == 1
+
+
+@pytest.mark.extended
+async def test_members_who_share_a_mailbox_vote_again_only_if_their_ballot_is_lost(pages, stack):
+    town = pages.town
+    [email] = addresses(town, 1)
+    election = await town.organiser.draft("Family", [FRUIT], closes_at=in_days(30).isoformat())
+    members = [{"email": email, "name": name} for name in ("Ada", "Bo")]
+    await town.organiser_account.api.ask("POST", f"/api/elections/{b64(election)}/roll", {"voters": members})
+    await town.organiser.open(election)
+    phone = await booth(pages, stack, election, email)
+    await press(phone, "Ada")
+    await vote(phone, ["Apple"])
+    backup = await back_up_town(town)
+    await press(phone, "Somebody else votes now")
+    await press(phone, "Bo")
+    await vote(phone, ["Banana"])
+    await restore_town(town, backup, pause=True)
+    await town.organiser.resume(election)
+    await phone.evaluate(COME_BACK)
+    await says(phone, LOST)
+    phone = await return_to(phone)
+    await sign_in(phone, town, email)
+    await press(phone, "Ada")
+    await says(phone, "You have already voted")
+    await press(phone, "Choose another member")
+    await press(phone, "Bo")
+    await vote(phone, ["Banana"])
+    assert await counts(town, election) == [1, 1, 0]
 
 
 @pytest.mark.extended
