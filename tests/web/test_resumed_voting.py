@@ -193,6 +193,19 @@ async def test_a_blind_ballot_goes_only_with_its_own_voters_login_and_her_consen
     assert await town.cast_count(election) == 2
 
 
+@pytest.mark.extended
+async def test_a_nodes_word_alone_does_not_link_a_ballot_to_its_login(pages, stack):
+    [email] = addresses(pages.town, 1)
+    phone = await booth(pages, stack, await opened(pages.town, [email]), email)
+    asked = requests_of(phone)
+    await phone.route("**/api/votes", lambda route: route.fulfill(status=409, json={"refusal": "SignInToCast"}))
+    await review(phone, ["Banana"])
+    await press(phone, "Cast my vote")
+    await press(phone, SEND_AGAIN)
+    await says(phone, "only if the organiser resumes")
+    assert "signed-in-ballot" not in asked
+
+
 async def seal_without_sending(page):
     await page.route("**/api/votes", lambda route: route.abort())
     await review(page, ["Banana"])
