@@ -10,8 +10,12 @@ from ballot.client.account import Account
 from ballot.client.delivery import deliver
 from ballot.client.voter import Voter
 from ballot.client.wallet import MemoryStore
+from ballot.ledger.format.base64url import b64
 from ballot.schemes.blind.voting.resumed import CastSignedIn
 from ballot.voting.election.book import DECISIONS
+from tests.support.coded import in_days
+from tests.support.mail import text_of
+from tests.support.waiting import until
 from tests.world.keys import quick_ballot_key
 
 
@@ -65,6 +69,25 @@ class Device:
 
 async def device(town):
     return Device(town, await town.account())
+
+
+async def open_with(town, count, **settings):
+    devices = [await device(town) for _ in range(count)]
+    emails = [member.account.email for member in devices]
+    return await town.open_for(emails, **{"closes_at": in_days(9).isoformat()} | settings), devices
+
+
+async def mail_to(town, address, kind):
+    await until(lambda: town.letters(to=address, kind=kind))
+    return " ".join(text_of(town.letters(to=address, kind=kind)[-1]).split())
+
+
+async def post(town, election, path, **body):
+    return (await town.organiser_account.api.ask("POST", f"/api/elections/{b64(election)}{path}", body)).json()
+
+
+def first_round(results):
+    return list(results["tally"]["questions"][0]["rounds"][0]["votes"].values())
 
 
 async def wait_a_day(town):

@@ -14,13 +14,11 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import orders
 from tests.support.coded import Coded, in_days
 from tests.support.in_process import InProcessCluster
-from tests.support.mail import text_of
 from tests.support.minutes import minutes_text
 from tests.support.mix_town import count_mixnet, open_mixnet
-from tests.support.pausing import device, losing_entries, wait_a_day
+from tests.support.pausing import device, first_round, losing_entries, mail_to, open_with, post, wait_a_day
 from tests.support.restoring import back_up_town, restart_town, restore_town
 from tests.support.town import refusal, running_town
-from tests.support.waiting import until
 
 pytestmark = pytest.mark.cluster
 
@@ -29,25 +27,6 @@ pytestmark = pytest.mark.cluster
 def town():
     """A restore affects every open election, so each test has a node of its own."""
     yield from running_town(InProcessCluster, nodes=1, BALLOT_DRILLS="1")
-
-
-async def open_with(town, count, **settings):
-    devices = [await device(town) for _ in range(count)]
-    emails = [member.account.email for member in devices]
-    return await town.open_for(emails, **{"closes_at": in_days(9).isoformat()} | settings), devices
-
-
-async def mail_to(town, address, kind):
-    await until(lambda: town.letters(to=address, kind=kind))
-    return " ".join(text_of(town.letters(to=address, kind=kind)[-1]).split())
-
-
-async def post(town, election, path, **body):
-    return (await town.organiser_account.api.ask("POST", f"/api/elections/{b64(election)}{path}", body)).json()
-
-
-def first_round(results):
-    return list(results["tally"]["questions"][0]["rounds"][0]["votes"].values())
 
 
 async def test_only_those_who_voted_after_the_backup_return(town):
