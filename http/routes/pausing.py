@@ -45,7 +45,11 @@ class PausedElections(Routes):
         return await election_view(self._services, election, user)
 
     @route(
-        f"POST {ELECTION}/vote-again", "organiser", "NotPaused CannotReissue BadDefinition", appends=True, example={}
+        f"POST {ELECTION}/vote-again",
+        "organiser",
+        "NotPaused RoleMissing CannotReissue BadDefinition",
+        appends=True,
+        example={},
     )
     async def vote_again(
         self, req: Request, resp: Response, user: bytes, election: bytes, body: Nothing
