@@ -8,6 +8,7 @@ from ...voting.election.addresses import ListedAddress
 from ...voting.life_cycle import Status
 from ..db.rows import Connection, Values, column, fetch, select
 from ..elections.count_gate import COUNT_MAY_START
+from ..elections.interruptions import is_paused
 from ..mail.mail_views import EACH_ROUND, IS_DUE, IS_NEWS, NOTES_DUE, is_recipient
 
 RELEASE = "release"
@@ -48,13 +49,19 @@ PLANS = "-c enable_sort=off -c enable_bitmapscan=off -c jit=off"
 for each batch.
 """
 
+
+def _awaits_resumption(kind: str) -> str:
+    """Returns in SQL whether mail of this kind would ask people to vote in a paused election."""
+    return f"({kind} in ('reminder', 'resumption') and elections.status = 'open' and {is_paused('elections')})"
+
+
 # The leader that made the claims may have been dishonest. So it matters whether their numbers are the right ones, not
 # whether they are large enough.
 _ELECTION = "elections.eid, elections.status, elections.draft, elections.draft_at"
 _ORDERED = f"""
 select elections.election, orders.kind, orders.round, {_ELECTION}
 from mail_orders as orders join elections using (election)
-where orders.round <> coalesce(orders.claimed_round, 0) and {IS_DUE}
+where orders.round <> coalesce(orders.claimed_round, 0) and {IS_DUE} and not {_awaits_resumption("orders.kind")}
 order by orders.kind <> 'invitation', orders.ordered_us"""
 
 _ISSUED = f"""
@@ -67,6 +74,7 @@ select distinct elections.election, mail.kind, coalesce(orders.round, mail.round
 from mail join elections using (election)
 left join mail_orders as orders on orders.election = mail.election and orders.kind = mail.kind
 where mail.state in ('deferred', 'held') and mail.retry_us <= %b and not {IS_NEWS}
+  and not {_awaits_resumption("mail.kind")}
   and case mail.kind when 'invitation' then elections.status in ('draft', 'frozen', 'scheduled', 'open')
                      when 'nominations' then elections.status = 'draft'
                      when 'nomination_deadline' then elections.status = 'draft' and mail.round = orders.round
