@@ -59,7 +59,7 @@ def receipt_command(
     checks that exactly this ballot was recorded.
 
     Give the --genesis file. Give --export instead if servers were added or removed since, and to see whether the ballot
-    was published.
+    was published. Only an export shows that a restore has lost it.
 
     With --checkpoint you can compare with another receipt or checkpoint: both must come from one log. That needs
     --export or --consistency. A file from the wallet already has all of this.

@@ -115,7 +115,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     closes_at: Annotated[datetime | None, doc("It follows the `corrections`.")]
     language: MailLanguage
     claims_s: ClaimsPeriod
-    claims_until: Annotated[datetime | None, doc("Until then, an unused credential can be claimed.")]
+    claims_until: Annotated[datetime | None, doc("Until then, an unused credential can be claimed. Never if resumed.")]
     eid: DefinitionHash
     definition: Annotated[B64 | None, doc("The exact bytes whose hash is `eid`.")]
     opened_at: Annotated[int | None, doc("The index of the entry that opened it.")]

@@ -59,6 +59,10 @@ CAVEAT = (
     "silent: credentials that were issued and neither cast nor claimed as unused. A dishonest registrar could have"
     " voted for their holders; only claims expose that. Compare it with the margin."
 )
+CAVEAT_AFTER_RESUMPTION = (
+    "silent: credentials that were issued and not cast. After the restore, nobody could claim one as unused, which"
+    " would expose a dishonest registrar who voted for its holder. Compare it with the margin."
+)
 
 
 def reaches(stop: Level, level: Level) -> bool:
@@ -308,7 +312,9 @@ class ElectionReport:
     corrected_decision: Sequence[Decision] | None = None
     result: ResultRecord | None = None  # What the statements are made from. It is not part of the JSON.
     ending: Ending | None = None
-    is_repeat_after_restore: bool = False  # It is not part of the JSON.
+    is_repeat_after_restore: bool = False  # This and the following are not part of the JSON.
+    is_paused: bool = False
+    recoveries: Sequence[int] = ()  # The entries of those at which it was running, unless it is cancelled.
 
 
 @dataclass(frozen=True, slots=True)
@@ -390,7 +396,7 @@ class Report:
         elections = [asdict(replace(election, series=(), result=None)) for election in self.elections]
         for election in elections:
             del election["series"], election["verified_steps"], election["named"], election["fingerprints"]
-            del election["result"], election["is_repeat_after_restore"]
+            del election["result"], election["is_repeat_after_restore"], election["is_paused"], election["recoveries"]
             election["decision"] = to_builtins(election["decision"])
             for name in ("unopposed", "rounds", "corrected_decision"):
                 if any((value := election.pop(name)) or ()):

@@ -37,6 +37,7 @@ from .count import Recount, check_attestations
 from .decisions import ruling_reports, standings_in, unopposed_in, with_decision
 from .forks import check_forks
 from .meetings import meetings_in
+from .pauses import recoveries_during
 from .pool import Pool
 from .report import ElectionReport, Ending, Findings, Level, Report, SkippedElection, reaches
 from .results import with_results
@@ -248,6 +249,8 @@ def _report(state: AuditState, election: AuditedElection, recount: Recount) -> E
         unopposed=unopposed_in(state, election),
         ending=_ending(election),
         is_repeat_after_restore=is_repeat_after_restore(state, row),
+        is_paused=row.is_paused and row.status is Status.OPEN,
+        recoveries=recoveries_during(state, row),
     )
     return election.scheme.complete(report)
 

@@ -21,7 +21,18 @@ from ...voting.definitions.moment import to_time
 from ..corrections import correction_words, period, written
 from ..export.records import NO_EXPORT
 from ..terminal import say
-from .report import CAVEAT, LEVELS, CorrectionReport, ElectionReport, Level, Minting, RejectedStep, Report, RulingReport
+from .report import (
+    CAVEAT,
+    CAVEAT_AFTER_RESUMPTION,
+    LEVELS,
+    CorrectionReport,
+    ElectionReport,
+    Level,
+    Minting,
+    RejectedStep,
+    Report,
+    RulingReport,
+)
 from .series import COLUMNS
 
 ENDINGS = {"concluded": "concluded without a vote", "unopened": "ended without being opened"}
@@ -112,8 +123,7 @@ def _ruling_line(ruling: RulingReport, record: ResultRecord | None) -> str:
 def election_lines(election: ElectionReport, *, counted: bool = True) -> list[str]:
     """Title, numbers and winners of one election. Not `counted`: nobody tried to count it."""
     numbers = asdict(election.accounting)
-    status = ENDINGS[election.ending] if election.ending else election.status
-    lines = [f"{election.title or election.election} ({status}{', DISPUTED' if election.disputed else ''})"]
+    lines = [f"{election.title or election.election} ({_status(election)}{', DISPUTED' if election.disputed else ''})"]
     lines[0] += _changed_rounds(election)
     shown = ((name, "-" if number is None else number) for name, number in numbers.items())
     lines.append("  " + "  ".join(f"{name} {number}" for name, number in shown))
@@ -121,6 +131,10 @@ def election_lines(election: ElectionReport, *, counted: bool = True) -> list[st
         _correction_line(correction, after_restore=election.is_repeat_after_restore)
         for correction in election.corrections
         if not correction.on_list
+    )
+    lines += (
+        f"  NOTICE: it was running at the recovery at entry {index}, so votes may be missing"
+        for index in election.recoveries
     )
     lines += (line.replace("\n", " ") for line in _result_lines(election))
     lines += (_ruling_line(ruling, election.result) for ruling in election.rulings)
@@ -137,7 +151,7 @@ def election_lines(election: ElectionReport, *, counted: bool = True) -> list[st
     elif election.recounted and election.named:
         lines.append("  named vote: each ballot is the one that its id committed to. The log has no names")
     elif election.recounted:
-        lines += [f"  {CAVEAT}"] if election.accounting.silent > 0 else []
+        lines += [f"  {_caveat(election)}"] if election.accounting.silent > 0 else []
         lines.append(f"  ballots opened by their seeds: {election.by_seed}, with the released keys: {election.by_keys}")
     elif counted and election.status == "tallied":
         lines.append("  the count could not be made again")
@@ -147,6 +161,17 @@ def election_lines(election: ElectionReport, *, counted: bool = True) -> list[st
     if election.minting is not None:
         lines += _minting_lines(election.minting)
     return lines
+
+
+def _status(election: ElectionReport) -> str:
+    if election.is_paused:
+        return "paused after a restore"
+    return ENDINGS[election.ending] if election.ending else election.status
+
+
+def _caveat(election: ElectionReport) -> str:
+    is_resumed = any(correction.kind == "resumed" for correction in election.corrections)
+    return CAVEAT_AFTER_RESUMPTION if is_resumed else CAVEAT
 
 
 def _result_lines(election: ElectionReport) -> Iterator[str]:
