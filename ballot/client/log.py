@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -9,6 +10,8 @@ from ..ledger.format import receipt as receipts
 from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.checkpoint import Checkpoint, parse_body, read_note
 from ..ledger.format.entry import Entry, parse
+from ..ledger.format.frame import parse_frame, read_u64
+from ..ledger.format.proof import ProofError, leaf_hash, verify_inclusion
 from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.succession import places
 from ..ledger.raft.quorum import has_majority
@@ -97,20 +100,36 @@ class Log:
     async def has_lost(self, text: bytes) -> bool:
         """Tells whether a recovery has lost the entry of a stored receipt. Raises Untrusted, Refused, NoAnswer.
 
-        A request for the entry shows whose it is, so that is the last resort.
+        A request about the entry shows whose it is, so that comes last, and never with a login. The entry itself is the
+        very last resort, because a server for members refuses it.
         """
-        size = (await self.checkpoint(1)).size
-        if all(change.kind != RECOVERED for change in await self._changes_of(self.public.get, size, after=1)):
+        checkpoint = await self.checkpoint(1)
+        size = checkpoint.size
+        changes = await self._changes_of(self.public.get, size, after=1)
+        recoveries = [change for change in changes if change.kind == RECOVERED]
+        if not recoveries:
             return False
         with doubting("the receipt"):
             receipt = receipts.parse(text)
             earlier = read_note(receipt.note)
+            time_us = read_u64(parse_frame("entry", receipt.header, 7)[2])
+        index = receipt.index + 1
+        for recovery in recoveries:
+            if recovery.index <= index and recovery.time_us > time_us:  # The time of a log never goes back.
+                proof = await _inclusion(self.public.get, recovery.index, size)
+                self.trust.entry(recovery.header, recovery.public, recovery.index, checkpoint, proof)
+                return True
         if earlier.size <= size:
             proof, _ = await _consistency(self.public.get, earlier.size, size)
             if self.trust.continues(earlier, proof):
                 return False
-        index = receipt.index + 1
-        return index > size or (await self.entry(index, as_member=False)).header != receipt.header
+        if index > size:
+            return True
+        with suppress(ProofError):
+            proof = await _inclusion(self.public.get, index, size)
+            verify_inclusion(leaf_hash(receipt.header), receipt.index, size, proof, checkpoint.root)
+            return False
+        return (await self.entry(index, as_member=False)).header != receipt.header
 
     def _signed(self, note: bytes) -> Checkpoint | None:
         try:

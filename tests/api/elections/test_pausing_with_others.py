@@ -24,7 +24,12 @@ pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
 @pytest.fixture
 def town():
-    yield from running_town(InProcessCluster, nodes=1, BALLOT_DRILLS="1")
+    """It keeps its log for members, as a host does by default."""
+    yield from running_town(InProcessCluster, nodes=1, BALLOT_MEMBERS_ONLY="1")
+
+
+def no_mail_quota():
+    return patch.object(Mailing, "_room", return_value=0)
 
 
 async def tie_and_runoff(committee):
@@ -86,6 +91,30 @@ async def test_paused_and_resumed_elections_are_restored_again(town, pause):
     assert (await town.audit()).passed
 
 
+async def test_a_lost_ballot_is_noticed_without_reading_the_log(town):
+    election, (kept, lost) = await open_with(town, 2)
+    await kept.vote(election, 0)
+    backup = await back_up_town(town)
+    lost_at = await lost.vote(election, 1)
+    await restore_town(town, backup, pause=True)
+    await town.organiser.resume(election)
+    assert len(await town.entries()) > lost_at
+    assert [await member.is_recorded(election) for member in (kept, lost)] == [True, False]
+    await lost.vote(election, 1)
+    assert await lost.is_recorded(election)
+
+
+async def test_a_voter_who_returns_before_her_mail_leaves_is_not_told_to_doubt_her_vote(town):
+    election, (stranded, quick) = await open_with(town, 2)
+    await stranded.seal(election, 0)
+    await restore_town(town, pause=True)
+    with no_mail_quota():
+        await town.organiser.resume(election)
+        await quick.vote(election, 0)
+    assert "you began to vote" in await mail_to(town, stranded.account.email, "resumption")
+    assert "You need not do anything" in await mail_to(town, quick.account.email, "resumption")
+
+
 async def test_an_organiser_who_may_not_draft_the_repeat_cancels_nothing(town):
     election, _ = await open_with(town, 1)
     deputy = await town.account()
@@ -99,7 +128,7 @@ async def test_an_organiser_who_may_not_draft_the_repeat_cancels_nothing(town):
 async def test_mail_that_asks_people_to_vote_does_not_leave_during_a_pause(town):
     election, [member] = await open_with(town, 1)
     await restore_town(town, pause=True)
-    with patch.object(Mailing, "_room", return_value=0):  # The provider's quota is used up.
+    with no_mail_quota():
         await town.organiser.resume(election)
         await town.organiser.mail(election, "reminder")
         await restore_town(town, pause=True)
