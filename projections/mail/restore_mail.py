@@ -14,7 +14,8 @@ from ..elections.interruptions import backup_until_us
 from ..elections.queries import ElectionRow
 
 _VOTERS = """
-select asked.voter, (select online from participation where eid = %(eid)b and voter = asked.voter),
+select asked.voter,
+       (select online and voted_at < %(resumed_at)b from participation where eid = %(eid)b and voter = asked.voter),
        exists (select from proxies where election = %(election)b and voter = asked.voter and paused_at > %(since)b)
 from unnest(%(voters)b::bytea[]) as asked (voter)"""
 _PREVIOUS_RESUMPTION = """
@@ -61,7 +62,8 @@ async def resumption_values(
 ) -> dict[bytes, dict[str, str]]:
     """Returns what each voter's letter says about her own vote and her proxies.
 
-    If some voters have only a credential, nobody knows which. So all who voted online are told that they began.
+    If some voters have only a credential, nobody knows which. So all who voted online before the backup are told that
+    they began.
     """
     row = await queries.election(connection, election)
     assert row is not None, "elections stay for good"
@@ -73,12 +75,18 @@ async def resumption_values(
         True: "vote_begun" if row.issued > row.cast_count else "vote_kept",
     }
     since = max(await column(connection, _PREVIOUS_RESUMPTION, (election,)), default=0)
-    values = {"election": election, "eid": row.eid, "since": since, "voters": BytesArray(voters)}
+    values = {
+        "election": election,
+        "eid": row.eid,
+        "since": since,
+        "resumed_at": row.resumed_at,
+        "voters": BytesArray(voters),
+    }
     return {
         voter: {
             "time": until,
-            "vote": word(states[is_online], language),
+            "vote": word(states[may_be_unfinished], language),
             "proxy": word("proxy_paused", language) if has_lost_proxy else "",
         }
-        for voter, is_online, has_lost_proxy in await select(connection, _VOTERS, values)
+        for voter, may_be_unfinished, has_lost_proxy in await select(connection, _VOTERS, values)
     }
