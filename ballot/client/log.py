@@ -10,7 +10,6 @@ from ..ledger.format import receipt as receipts
 from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.checkpoint import Checkpoint, parse_body, read_note
 from ..ledger.format.entry import Entry, parse
-from ..ledger.format.frame import parse_frame, read_u64
 from ..ledger.format.proof import ProofError, leaf_hash, verify_inclusion
 from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.succession import places
@@ -100,36 +99,31 @@ class Log:
     async def has_lost(self, text: bytes) -> bool:
         """Tells whether a recovery has lost the entry of a stored receipt. Raises Untrusted, Refused, NoAnswer.
 
-        A request about the entry shows whose it is, so that comes last, and never with a login. The entry itself is the
-        very last resort, because a server for members refuses it.
+        A request about the entry shows whose it is, so that is the last resort.
         """
         checkpoint = await self.checkpoint(1)
         size = checkpoint.size
-        changes = await self._changes_of(self.public.get, size, after=1)
-        recoveries = [change for change in changes if change.kind == RECOVERED]
-        if not recoveries:
+        if all(change.kind != RECOVERED for change in await self._changes_of(self.public.get, size, after=1)):
             return False
         with doubting("the receipt"):
             receipt = receipts.parse(text)
             earlier = read_note(receipt.note)
-            time_us = read_u64(parse_frame("entry", receipt.header, 7)[2])
-        index = receipt.index + 1
-        for recovery in recoveries:
-            if recovery.index <= index and recovery.time_us > time_us:  # The time of a log never goes back.
-                proof = await _inclusion(self.public.get, recovery.index, size)
-                self.trust.entry(recovery.header, recovery.public, recovery.index, checkpoint, proof)
-                return True
         if earlier.size <= size:
             proof, _ = await _consistency(self.public.get, earlier.size, size)
             if self.trust.continues(earlier, proof):
                 return False
-        if index > size:
-            return True
-        with suppress(ProofError):
-            proof = await _inclusion(self.public.get, index, size)
-            verify_inclusion(leaf_hash(receipt.header), receipt.index, size, proof, checkpoint.root)
-            return False
-        return (await self.entry(index, as_member=False)).header != receipt.header
+        index = receipt.index + 1
+        return index > size or await self._proven_leaf(index, checkpoint) != leaf_hash(receipt.header)
+
+    async def _proven_leaf(self, index: int, checkpoint: Checkpoint) -> bytes:
+        """Finds an entry's hash in the proof that adds it to the tree. Reading the entry may need a login."""
+        hashes, _ = await _consistency(self.public.get, index - 1, index)
+        proof = await _inclusion(self.public.get, index, checkpoint.size)
+        for leaf in hashes:
+            with suppress(ProofError):
+                verify_inclusion(leaf, index - 1, checkpoint.size, proof, checkpoint.root)
+                return leaf
+        raise Untrusted(f"entry {index} is not in the log")
 
     def _signed(self, note: bytes) -> Checkpoint | None:
         try:
