@@ -383,9 +383,8 @@ async def test_a_ballot_that_a_pause_refuses_is_kept_and_sent_later(pages, stack
     assert await counts(town, election) == [0, 1, 0]
 
 
-@pytest.mark.parametrize(
-    "scheme", ["blind", *(pytest.param(name, marks=pytest.mark.extended) for name in ("open", "mixnet"))]
-)
+@pytest.mark.extended
+@pytest.mark.parametrize("scheme", ["blind", "open", "mixnet"])
 async def test_the_client_sends_a_lost_ballot_again(pages, stack, scheme):
     town = pages.town
     kept, lost, late = emails = addresses(town, 3)
