@@ -52,7 +52,10 @@ async def test_only_those_who_voted_after_the_backup_return(town):
     assert await refusal(town.organiser.resume(election)) == "NotPaused"
     assert await refusal(town.organiser.vote_again(election)) == "NotPaused"
     assert "Your vote was kept" in await mail_to(town, kept.account.email, "resumption")
+    assert "Vote here" not in await mail_to(town, kept.account.email, "resumption")
     assert "please vote again" in await mail_to(town, lost.account.email, "resumption")
+    # She believes that she has voted, so only the subject can make her read on.
+    assert "vote again" in town.letters(to=lost.account.email, kind="resumption")[-1]["Subject"]
     assert await kept.vote(election, 2) == kept_at
     assert await refusal(kept.another().vote(election, 2)) == "AlreadyIssued"
     assert not await lost.is_recorded(election)
