@@ -39,6 +39,7 @@ async def test_she_sees_the_costs_and_lets_the_vote_go_on_while_a_stale_tab_cann
         await page.click("text=Decide how to go on")
         await says(page, "The vote is paused", "Votes that were kept: 1.", "each ballot together with")
         await says(page, "cannot vote: 1.", "Ticks for those who voted on paper", "unused proxies have ended")
+        assert "Open until" not in await page.inner_text("main")
         await look(page, "paused-dashboard")
         await press(stale, "Everybody votes again")
         await press(page, "Let the vote go on")

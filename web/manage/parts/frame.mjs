@@ -5,7 +5,7 @@ import { asWritten } from "../../ui/components.mjs";
 import { backLink, tabs } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { isDeleted, phaseOf, votesIn } from "./next.mjs";
+import { isDeleted, isPaused, phaseOf, votesIn } from "./next.mjs";
 import { address, readRoute } from "./route.mjs";
 import { electionTabs, mayDraft } from "./stages.mjs";
 import { meetingTabs } from "./tabs.mjs";
@@ -105,7 +105,7 @@ function electionStatus(election, results) {
 function timeOf(election) {
   const { status, meeting, opens_at: opens, closes_at: closes } = election;
   if (status === "scheduled") return t("open.opens", { time: moment(opens, election) });
-  if (status === "open" && !meeting)
+  if (status === "open" && !meeting && !isPaused(election))
     return closes ? t("open.closes", { time: moment(closes, election) }) : t("open.byhand");
   return ["closed", "published"].includes(status) ? t("live.over") : "";
 }
