@@ -206,6 +206,29 @@ async def test_a_nodes_word_alone_does_not_link_a_ballot_to_its_login(pages, sta
     assert "signed-in-ballot" not in asked
 
 
+@pytest.mark.extended
+async def test_a_voter_who_returned_on_another_device_is_not_told_to_complain(pages, stack):
+    town = pages.town
+    [email] = addresses(town, 1)
+    election = await opened(town, [email])
+    backup = await back_up_town(town)
+    phone = await booth(pages, stack, election, email)
+    await vote(phone, ["Banana"])
+    await restore_town(town, backup, pause=True)
+    await town.organiser.resume(election)
+    await vote(await booth(pages, stack, election, email), ["Banana"])
+    await phone.reload()
+    await says(phone, LOST, "voted again on another device")
+    await town.counted(election)
+    await phone.reload()
+    await says(phone, LOST, "It cannot be sent again", "voted again on another device")
+
+    receipt = json.dumps(await saved(phone, SAVE_LOST)).encode()
+    await phone.goto(f"{pages.url}/check/#{b64(election)}")
+    await phone.set_input_files("[type=file]", {"name": "receipt.json", "mimeType": "text/plain", "buffer": receipt})
+    await says(phone, "Your ballot is missing", "If you voted again after the restore")
+
+
 async def seal_without_sending(page):
     await page.route("**/api/votes", lambda route: route.abort())
     await review(page, ["Banana"])

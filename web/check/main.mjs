@@ -154,6 +154,7 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
     ${report.recoveries.map(recoveryNotice)}
     ${report.passed && report.forks ? notice({ text: t("check.forked") }) : nothing}
     ${state.ballot ? ballotNotice(state.ballot) : nothing}
+    ${mayLackVotes && state.ballot?.found === "missing" ? html`<p>${t("ballot.missing.restored")}</p>` : nothing}
     ${ending ? recordScope(report) : scope(report, meant(opened, wanted))}
     ${report.passed ? electionResults(subjects, meetings, wanted) : nothing}
     ${trusted(meant(opened, wanted), state.fingerprint, (fingerprint) => change({ fingerprint }))}

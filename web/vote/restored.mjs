@@ -36,6 +36,7 @@ function lost(booth, { done, next, other }) {
     <h1>${t("vote.lost")}</h1>
     <p>${t("vote.lost.text")}</p>
     <p>${t(canResend ? "vote.lost.again" : isWaiting ? "vote.lost.paused" : "vote.lost.tell")}</p>
+    ${isWaiting ? nothing : html`<p>${t("vote.lost.elsewhere")}</p>`}
     ${canResend && booth.canHandOver ? loginNotice() : nothing} ${wrong(booth.problem)}
     <div class="actions">
       ${canResend ? button(t("vote.lost.send"), { kind: "main", busy: booth.isBusy, onClick: resend }) : leave()}
