@@ -187,7 +187,7 @@ export class Round {
     if (this.isOpen) await this.#persist(() => seat.log.confirmOpening(unbase64url(this.id), this.eid, opening));
     if (isNews && this.isOpen) {
       const expected = seat.members.filter((member) => this.#isExpected(member));
-      if (expected.every(this.#isOrdinary)) await this.#deal(expected);
+      if (expected.every(this.#isOrdinary)) await this.#persist(() => this.#deal(expected));
       await new Promise((go) => setTimeout(go, Math.random() * APART_MS * this.vote.entitled));
     }
     await this.#persist(this.#read);

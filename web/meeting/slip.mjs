@@ -18,6 +18,8 @@ export class Slip extends Paper {
   kit = kit;
   /** What this page has cast in a named vote, in words. A secret vote is never shown again. */
   namedAnswer = "";
+  /** Whether the member votes again, because a restore has lost the ballot that this device had a receipt for. */
+  replacesLostBallot = false;
   #voter;
   #believed = null;
   #isReviewed = false;
@@ -69,19 +71,39 @@ export class Slip extends Paper {
   async take(voters) {
     this.shown = { voters, roll_size: this.round.vote.entitled, round_changes: this.round.shown?.round_changes };
     this.read(this.definition, this.own.group);
-    const kept = await this.store.load(this.id);
-    if (["sending", "recorded"].includes(this.screen)) return;
+    if (this.#isSent) return;
+    const { kept, isLost } = await this.#checkKeptVote();
+    if (this.#isSent) return;
     const isUntried = this.screen === "loading" || this.isMarking;
     this.isOnPaper = this.own.on_paper;
     if (kept?.body || kept?.isCast) this.forgetChoices();
     if (kept?.recorded || kept?.isCast) this.wasSealed ||= this.isMarking;
-    if (kept?.recorded || kept?.isCast) [this.screen, this.recorded] = ["recorded", kept.recorded ?? null];
+    this.recorded = kept?.recorded ?? null;
+    if (isLost) this.screen = this.isOnPaper ? "voted" : "lost";
+    else if (kept?.recorded || kept?.isCast) this.screen = "recorded";
     else if (this.isOnPaper) this.screen = "voted";
     else if (kept?.body && isUntried) this.send();
     else if (kept?.body) return;
     else if (hasBegun(this.own) && !this.#mayFinish(kept)) this.screen = this.canHandOver ? "elsewhere" : "voted";
     else if (!this.isMarking && (isUntried || !hasBegun(this.own)))
       this.screen = this.#isReviewed ? "review" : "choose";
+  }
+
+  get #isSent() {
+    return ["sending", "recorded"].includes(this.screen);
+  }
+
+  /** Compares what the device has of this vote with the log, and forgets a lost ballot that the member can replace. */
+  async #checkKeptVote() {
+    const kept = await this.store.load(this.id);
+    const isOfOtherOpening = kept?.eid && !equal(kept.eid, this.round.eid);
+    const isLost = !isOfOtherOpening && (await this.#voter.isLost(this.id));
+    // A lost blind credential stays valid, so its owner must not get a second one.
+    const isReplaceable = isLost ? !this.canHandOver && this.round.isOpen : kept?.isCast;
+    if (!isOfOtherOpening && !(isReplaceable && !hasBegun(this.own))) return { kept, isLost };
+    await this.store.remove(this.id);
+    this.replacesLostBallot ||= Boolean(kept.recorded);
+    return { kept: undefined, isLost: false };
   }
 
   /** Whether it may have been this device that began the vote. */

@@ -59,7 +59,9 @@ function ballot(slip) {
     : nothing;
   const sending = html`${way(2)}<h1>${t("vote.sending")}</h1><div class="waiting" aria-hidden="true"></div>
     <p>${t("vote.sending.text")}</p>`;
+  const tellsOfLoss = slip.replacesLostBallot && screen === "choose";
   return html`
+    ${tellsOfLoss ? notice({ kind: "warn", title: t("vote.lost"), text: t("vote.lost.text") }) : nothing}
     ${saysWhose ? html`<p class="member whose" role="status"><strong>${whose(slip)}</strong><bdi>${place}</bdi></p>` : nothing}
     ${round.seat.letter?.code ? html`<p class="code-ending">${codeEnding(round.seat.letter)}</p>` : nothing}
     ${screen === "sending" ? nothing : [backgroundView(round.vote), instructions]}
@@ -166,6 +168,8 @@ function fateOf(slip, { withAnswer = true } = {}) {
     const answer = withAnswer && slip.namedAnswer && t("meeting.answer", { answer: slip.namedAnswer });
     return said("good", "vote.recorded", earlier || answer || (slip.round.isOpen ? t("vote.signed") : ""));
   }
+  if (slip.screen === "lost")
+    return said("bad", "vote.lost", [t("vote.lost.text"), t("vote.lost.tell"), t("vote.lost.elsewhere")].join(" "));
   if (slip.screen === "stopped") return said("bad", "vote.stopped.refused", slip.problem);
   if (slip.isOnPaper || slip.own.on_paper)
     return said("info", "meeting.by_hand", slip.round.isOpen ? t("meeting.by_hand.undo") : "");
