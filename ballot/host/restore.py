@@ -41,6 +41,14 @@ from .dumps import load_dump
 from .servers import host_servers, is_running
 
 AUDIT_OF_PAUSES = ", and 0.9.0 for an election that was paused"
+TO_REDO = (
+    "Before they resume an election or open its repeat, organisers must redo these, if they came after the backup:",
+    "  additions and removals of voters, corrections of addresses, and erasures",
+    "  changes of dates, and withdrawals of candidates",
+    "  revocations of proxies, and replacements of voting codes",
+    "  in a paused election, the ticks for those who voted on paper",
+    "A repeat has no notice on its ballot, so they must add that again once it is open.",
+)
 _EVER_HAD_A_ROLE = "select role from roles join accounts using (user_id) where tag = %s"
 _SEATS = (
     "select organiser || coalesce(organisers, '') || coalesce(observers, '') from elections where election = any(%s)"
@@ -144,14 +152,7 @@ async def _what_may_be_back(settings: Settings) -> list[str]:
         users = {user for ids in committees for user in ids_in(ids)}
         if seated := await addresses_of(connection, PrivateReader(settings.vault()), users):
             said.append(f"  on the committee of an unfinished election: {', '.join(seated)}")
-    return [
-        *said,
-        *await describe_second_steps(settings),
-        "Additions and removals of voters, corrections of addresses, changes of dates, erasures, withdrawals of "
-        "candidates, revocations of proxies and replacements of voting codes since the backup are undone, also in the "
-        "repeat of a cancelled election. Organisers must redo them before they open it, and then add any notice on "
-        "the ballot again. In a paused election they must also redo the paper ticks, before they resume it.",
-    ]
+    return [*said, *await describe_second_steps(settings), *TO_REDO]
 
 
 async def _go_on(settings: Settings, *, is_rehearsal: bool, pause: bool = False) -> tuple[Entry, list[str]]:

@@ -126,6 +126,8 @@ async def end_api_keys(settings: Settings) -> str:
         commands = await revocations(connection)
     for command in commands:
         await record(settings, command)
+    if not commands:
+        return "The backup has no API keys. Any that were made since no longer work."
     return f"All API keys have ended ({len(commands)}), as any may have been revoked since. Make new ones."
 
 

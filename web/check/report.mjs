@@ -30,7 +30,7 @@ export function levelList(report, step = "", levels = LEVELS) {
   const stateOf = (level, at) => {
     if (hasLostEntries && UNDER_WAY.read.includes(level)) return "failed"; // It is neither complete nor unchanged.
     if (report?.levels[level] === "fail") return "failed";
-    if (level === "structure" && report?.recoveries?.length) return "waiting"; // No check can tell what was lost.
+    if (level === "structure" && report?.recoveries?.length) return "unknown"; // No check can tell what was lost.
     if (report)
       return report.levels[level] === "pass" && (!isDamaged || UNDER_WAY.read.includes(level)) ? "passed" : "waiting";
     return active.includes(level) ? "active" : at < reached ? "read" : "waiting";
