@@ -83,7 +83,7 @@ class Mailing(Routes):
     @route(
         f"POST {ELECTION}/mail",
         "organiser",
-        "NotOpen RollEmpty MailInProgress TooSoon BadDefinition",
+        "NotOpen ElectionPaused RollEmpty MailInProgress TooSoon BadDefinition",
         status=202,
         appends=True,
         limited=True,

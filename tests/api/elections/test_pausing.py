@@ -14,6 +14,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import orders
 from tests.support.coded import Coded, in_days
 from tests.support.in_process import InProcessCluster
+from tests.support.meetings import MOTION
 from tests.support.minutes import minutes_text
 from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.pausing import device, first_round, losing_entries, mail_to, open_with, post, wait_a_day
@@ -207,7 +208,7 @@ async def test_voters_get_a_day_and_a_passed_deadline_leaves_one_choice(town):
 async def test_what_cannot_go_on_safely_is_cancelled(town, committee):
     coded = await Coded.opened(town)
     in_epochs, _ = await open_with(town, 1, epochs={"minutes": 10, "ballots": 20})
-    vote = await committee.add_vote(await committee.meeting(), questions=[{"text": "Yes?", "method": "motion"}])
+    vote = await committee.add_vote(await committee.meeting(), questions=[MOTION])
     await vote.open()
     deadline = town.deadline()
     overdue, _ = await open_with(town, 1, closes_at=deadline.isoformat())
