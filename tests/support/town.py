@@ -37,6 +37,7 @@ from ballot.ledger.format.entry import Entry
 from ballot.ledger.status import NodeStatus
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.mail.letter import LANGUAGES, _subject
+from ballot.node.config import read_settings
 from ballot.replay.audit.report import Report
 from ballot.replay.audit.run import audit
 from ballot.replay.export.records import EntryRecord, read_export
@@ -307,6 +308,7 @@ class Town:
         offset_us = self._clock_offset // timedelta(microseconds=1)
         for node in self.cluster.nodes:
             node.environment["BALLOT_CLOCK_OFFSET_US"] = str(offset_us)
+            node.settings = read_settings(node.environment)
             with closing(node.client()) as client:
                 await client.drill(node.number, "skew", offset_us)
 

@@ -215,8 +215,8 @@ async def test_what_cannot_go_on_safely_is_cancelled(town, committee):
     backup = await back_up_town(town)
     await town.advance_clock(deadline)
     report = await restore_town(town, backup, pause=True)
-    for election in (coded.id, in_epochs, unb64(vote.id), overdue):
-        assert (await town.organiser.election(election))["after_restore"] == "cancelled"
+    elections = (coded.id, in_epochs, unb64(vote.id), overdue)
+    assert [(await town.organiser.election(one))["after_restore"] for one in elections] == ["cancelled"] * 4, report
     assert all(cause in report for cause in ("voting codes", "published", "meeting", "deadline has passed"))
 
 
