@@ -7,8 +7,9 @@ import re
 import unicodedata
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
-from difflib import SequenceMatcher
+from difflib import SequenceMatcher, get_close_matches
 from itertools import pairwise
+from typing import NamedTuple, Self
 
 from ..definitions.looks import look
 
@@ -91,6 +92,27 @@ def is_part_of_name(name: str, other: str) -> bool:
     """
     fewer, more = sorted((set(_words(name)), set(_words(other))), key=len)
     return bool(fewer) and fewer <= more
+
+
+class Name(NamedTuple):
+    """A name that is prepared for comparison with many others."""
+
+    key: str
+    words: frozenset[str]
+
+    @classmethod
+    def of(cls, text: str) -> Self:
+        return cls(same_key(text), frozenset(_words(text) or [same_key(text)]))
+
+    def is_variant_of(self, other: "Name") -> bool:
+        """Tells whether one only adds words to the other, or differs in a letter or two.
+
+        >>> [Name.of("Prof. Jo Müller").is_variant_of(Name.of(text)) for text in ("Jo Muller", "Al Müller")]
+        [True, False]
+        """
+        if self.words <= other.words or other.words <= self.words:
+            return True
+        return bool(get_close_matches(self.key, [other.key], cutoff=0.85))
 
 
 def has_part_of_name(text: str, name: str, *, min_letters: int = 3) -> bool:

@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from difflib import get_close_matches
 from itertools import combinations
 from typing import Annotated
 
@@ -10,7 +9,7 @@ from msgspec import UNSET, Struct
 
 from ..contests.ballot import DraftCandidacy, derive_ballot, is_given_by_server, people_of, stated_person, with_nominees
 from ..contests.model import DraftContest, Nominations, QuestionIds
-from ..contests.names import near_keys, same_key
+from ..contests.names import Name, near_keys, same_key
 from ..counting.seat_rules import SeatLimit
 from ..definitions.question import Question
 from ..definitions.unopposed import Unopposed, Vacancy
@@ -117,10 +116,18 @@ def _near_pairs(mentions: Iterable[Mention]) -> list[tuple[Mention, Mention]]:
     return list(dict.fromkeys(pair for group in groups.values() for pair in combinations(group, 2)))
 
 
-def _is_variant(name: str, other: str) -> bool:
-    """Whether one only adds words to the other, or differs in a letter or two."""
-    fewer, more = sorted((set(same_key(text).split()) for text in (name, other)), key=len)
-    return fewer <= more or bool(get_close_matches(same_key(name), [same_key(other)], cutoff=0.85))
+def _variant_pairs(mentions: Sequence[Mention], others: Sequence[Mention]) -> Iterator[tuple[Mention, Mention]]:
+    """Pairs each name with its variants in other contests."""
+    candidates = [(other, Name.of(other.text)) for other in others]
+    for mention in mentions:
+        name = Name.of(mention.text)
+        for other, other_name in candidates:
+            if _contest_of(other) != _contest_of(mention) and name.is_variant_of(other_name):
+                yield mention, other
+
+
+def _contest_of(mention: Mention) -> tuple[str, str]:
+    return mention.election, mention.contest
 
 
 def _near_names(
@@ -129,8 +136,9 @@ def _near_names(
     people: Sequence[list[Mention]],
     elsewhere: Mapping[Mention, str],
 ) -> Iterator[NearMatch]:
-    """Rivals are different people, and so are two for whom somebody has stated different persons.
+    """Yields the pairs of names that may belong to one person.
 
+    Rivals in any contest are different people, and so are two for whom somebody has stated different persons.
     `elsewhere` has the names in a meeting's other votes, each with its stated `person`, if any.
     """
     person_at = {mention: number for number, person in enumerate(people) for mention in person}
@@ -144,9 +152,10 @@ def _near_names(
     here = [_mention(election, candidacy) for candidacy in candidacies]
     # No id links a meeting's votes, so a name that was corrected in only one of them is asked about too.
     unmatched = [mention for mention in elsewhere if mention not in person_at]
-    respelled = [(first, second) for first in here for second in unmatched if _is_variant(first.text, second.text)]
-    for first, second in (*_near_pairs([*here, *elsewhere]), *respelled):
-        are_rivals = (first.election, first.contest) == (second.election, second.contest)
+    contests = {mention: {_contest_of(mention)} for mention in elsewhere}
+    contests |= {mention: set(map(_contest_of, person)) for person in people for mention in person}
+    for first, second in (*_near_pairs([*here, *elsewhere]), *_variant_pairs(here, [*here, *unmatched])):
+        are_rivals = not contests[first].isdisjoint(contests[second])
         are_told_apart = first in stated and second in stated and stated[first] != stated[second]
         is_known = are_rivals or are_told_apart or person_at.get(first) == person_at.get(second)
         texts = frozenset((first.text, second.text))

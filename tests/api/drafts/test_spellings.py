@@ -57,6 +57,22 @@ async def test_a_later_vote_of_a_meeting_knows_her_in_another_spelling(committee
     assert (await refused(clerk.open())).cause == cause
 
 
+@pytest.mark.parametrize(
+    ("president", "board", "doubts"),
+    [
+        ("Prof. Iris Ó Dálaigh", ["Iris O Dalaigh"], [["Prof. Iris Ó Dálaigh", "Iris O Dalaigh"]]),
+        ("Katharina Berg", ["Katarina Berg"], [["Katharina Berg", "Katarina Berg"]]),
+        ("Katharina Berg", ["Jonas Berg"], []),
+        ("Katharina Berg", ["Katharina Berg", "Katarina Berg"], []),
+    ],
+    ids=["title", "typing error", "relatives", "rivals"],
+)
+async def test_the_review_asks_about_a_variant_of_a_name_on_the_same_ballot(committee, president, board, doubts):
+    offices = [contest("President", president, "Bo"), contest("Board", *board, "Cy")]
+    draft = await committee.draft(contests=offices, one_office=True)
+    assert texts(await draft.post("/review")) == doubts
+
+
 async def test_the_review_asks_about_punctuation_and_says_that_the_limit_restricts_nobody(committee):
     staff = [employee("Ada", "Acme Ltd"), employee("Bo", "Acme Ltd."), employee("Cy", "Cedar")]
     board = contest("Board", *staff, rules={"seats": 2}, details=[EMPLOYER])

@@ -6,7 +6,7 @@ import { nothing } from "../../ui/page.mjs";
 import { unelectableNotice } from "../contests/unelectable.mjs";
 import { Edit } from "../draft/edit.mjs";
 import { Component } from "../parts/component.mjs";
-import { nearMatchQuestion, nomineeNotices, openNearMatch, ruleEffects } from "./rule-effects.mjs";
+import { idleRuleNotices, nearMatchQuestion, nomineeNotices, openNearMatch, ruleEffects } from "./rule-effects.mjs";
 
 /** @import { Election } from "../desk.mjs" */
 
@@ -46,7 +46,7 @@ export class MeetingVoteReview extends Component {
   /** Describes what the rules will do, once no spelling is in doubt. @param {Election} vote */
   effects(vote) {
     const findings = this.findingsFor(vote);
-    return findings && !this.nearMatchIn(vote) ? ruleEffects(findings.review) : nothing;
+    return findings && !this.nearMatchIn(vote) ? [idleRuleNotices(findings.review), ruleEffects(findings.review)] : nothing;
   }
 
   /** @param {Election} vote @param {() => Promise<unknown>} onChanged */

@@ -32,10 +32,18 @@ function limitSentence({ name, at_most: most, at_least: least, candidates, restr
   return sentences.join(" ");
 }
 
+/** Warns of each rule that restricts nobody, since a name or an answer may be misspelt. @param {Review} review */
+export function idleRuleNotices({ one_office: hasOneOffice, people, limits }) {
+  const idle = limits.filter(({ restricts }) => !restricts);
+  const notices = idle.map((limit) => notice({ kind: "warn", title: limit.title, text: limitSentence(limit) }));
+  if (!hasOneOffice || people.length) return notices;
+  return [notice({ kind: "warn", text: t("effects.one_office.idle") }), ...notices];
+}
+
 /** @param {Review} review */
-export function ruleEffects({ one_office: hasOneOffice, people, limits }) {
+export function ruleEffects({ one_office: hasOneOffice, people, limits: allLimits }) {
   const offices = people.map((candidacies) => personSentence(candidacies, hasOneOffice));
-  if (hasOneOffice && !people.length) offices.push(t("effects.one_office.idle"));
+  const limits = allLimits.filter(({ restricts }) => restricts);
   if (!offices.length && !limits.length) return nothing;
   const list = (/** @type {string[]} */ lines) => html`<ul>${lines.map((line) => html`<li>${line}</li>`)}</ul>`;
   const titles = new Map(limits.map(({ contest, title }) => [contest, title]));

@@ -23,7 +23,7 @@ import { Correcting } from "./correcting.mjs";
 import { electorateSentences } from "./electorate.mjs";
 import { Invitation } from "./invitation.mjs";
 import { Opening } from "./opening.mjs";
-import { nearMatchQuestion, nomineeNotices, openNearMatch, ruleEffects } from "./rule-effects.mjs";
+import { idleRuleNotices, nearMatchQuestion, nomineeNotices, openNearMatch, ruleEffects } from "./rule-effects.mjs";
 import { Secrecy } from "./secrecy.mjs";
 import { Trial } from "./trial.mjs";
 import { Warnings } from "./warnings.mjs";
@@ -120,7 +120,7 @@ export class Screen extends Component {
       <div class="headline"><h1>${t("simple.check")}</h1>${desk.busy || this.#isOpened ? nothing : back}</div>
       <form novalidate @submit=${submitting(() => this.#send())} @input=${() => this.invitation.follow()}>
         ${obstacle?.message ?? nothing} ${this.warnings?.view() ?? nothing} ${nomineeNotices(desk.draft.contests)}
-        ${review && !desk.election.first_round ? unelectableNotice(review.questions) : nothing}
+        ${review && !desk.election.first_round ? [unelectableNotice(review.questions), idleRuleNotices(review)] : nothing}
         <div class="with-side">
           <div class="stack">
             ${review ? [ballotPanel(desk, review, changeQuestion, this.#electorate), unopposedView(review), ruleEffects(review)] : nothing}
