@@ -107,3 +107,12 @@ def test_names_that_stand_for_many_are_not_told_as_somebody_with_few_votes() -> 
     result = count(asked, [((0,), 5), ((1,), 2), ((2,), 3)])
     told = f"it.storyOf(...{json.dumps([question, result, msgspec.to_builtins(outcome_of(asked, result))])})"
     assert run("../ui/charts/story.mjs", f"{told}.rounds.map(({{ collected }}) => collected)") == [True, False]
+
+
+@pytest.mark.parametrize(("rules", "shares"), [({}, [52, 48]), ({"needs": ">=2/5"}, [48.1, 44.4])])
+def test_the_percentages_of_a_runoff_are_of_the_votes_that_its_majority_is_of(rules, shares) -> None:
+    question = {"method": "irv", "options": ["Ada", "Grace", "Kim"], "rules": rules}
+    asked = Question("?", max_choices=3, **question)
+    result = count(asked, [((0,), 10), ((1,), 10), ((2, 0), 3), ((2, 1), 2), ((2,), 2)])
+    story = f"it.storyOf(...{json.dumps([question, result, msgspec.to_builtins(outcome_of(asked, result))])})"
+    assert run("../ui/charts/story.mjs", f"{story}.deciding.bars.map(({{ percent }}) => percent)")[:2] == shares

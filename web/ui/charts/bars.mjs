@@ -30,7 +30,7 @@ function line({ name, note = "", figures, parts, most, goal = 0, kind = "" }) {
 }
 
 /** Who has what share of the round's whole. In a later round what was won in it is lighter. Votes that
- * no longer count are part of that whole, so they have a bar too. */
+ * no longer count have a bar too. */
 export function votesPicture({ bars, threshold, exhausted, whole: most, digits, isMotion = false }) {
   const bar = ({ option, name, votes, had, percent, fate }) => {
     const gained = votes - had;

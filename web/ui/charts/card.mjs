@@ -172,7 +172,7 @@ function lineAt(question, { threshold, whole }) {
 const wholeSentence = ({ deciding: { unit, whole } }) =>
   whole && unit === "points" ? t("charts.whole.points", { count: whole }) : "";
 
-/** What the line across the bars is. In a runoff it is not of the same whole as they are. */
+/** What the line across the bars is. */
 function goalKey({ question: { method, rules }, hasShares = false }) {
   const { isMotion, transfers, quota } = traitsOf(method);
   const needsHalf = transfers && !quota;

@@ -99,17 +99,22 @@ function roundOf(question, names, entries, outcome, at) {
   const { standing, ...measured } = outcome.rounds[at];
   const needed = neededShare(question);
   const limits = needed && [needed.part, needed.whole - needed.part].map((part) => [part, needed.whole]);
+  const active = sum(Object.values(entry.votes).map(Number));
+  const isOfActive = needsHalfOfActive(question) && active > 0;
+  const whole = isOfActive ? active : measured.whole;
   const bar = (line) => {
     const votes = Number(line.votes);
     const had = before ? Math.min(votes, Number(before.votes[line.option])) : votes;
-    const percent = needed && line.percent !== null ? percentBeside(votes, measured.whole, limits) : line.percent;
+    const isBesideLimit = (needed || isOfActive) && line.percent !== null;
+    const percent = isBesideLimit ? percentBeside(votes, whole, limits ?? []) : line.percent;
     return { ...line, name: names[line.option], votes, had, percent };
   };
   return {
     ...measured,
+    whole,
     bars: standing.map(bar),
     threshold: Number(entry.threshold),
-    active: sum(Object.values(entry.votes).map(Number)),
+    active,
     exhausted: isRunoff(question) && !traitsOf(question.method).quota ? idle(entry) : 0,
     elected: called(entry.elected),
     out: called(entry.eliminated),
@@ -120,6 +125,10 @@ function roundOf(question, names, entries, outcome, at) {
     tie: outcome.ties.find(({ round }) => round === entry.round),
   };
 }
+
+/** Tells whether it is won by more than half of the votes that still count, as an instant runoff usually is. */
+const needsHalfOfActive = ({ method, rules }) =>
+  traitsOf(method).transfers && !traitsOf(method).quota && !rules?.needs && !rules?.conditions;
 
 function sparedIn({ rules }, { votes, eliminated }) {
   const none = rules?.none_of_these;
