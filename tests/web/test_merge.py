@@ -101,6 +101,7 @@ def test_console_and_nodes_read_the_same_share_in_a_percentage() -> None:
 
 def test_a_share_may_be_typed_as_statutes_word_it() -> None:
     shares = {"more than 50%": ">1/2", "Mehr als 50 %": ">1/2", "plus de 2/3": ">2/3", "at least 20": 20}
+    shares |= {"die Hälfte": "1/2", "at least half": "1/2", "plus de la moitié": ">1/2", "behalf": "behalf"}
     [in_the_console] = node.evaluate(f"""
         const {{ typedAmount }} = await import("./web/manage/contests/amounts.mjs");
         console.log(JSON.stringify({json.dumps(list(shares))}.map(typedAmount)));""")

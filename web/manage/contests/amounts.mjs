@@ -9,6 +9,8 @@ export const USUAL_SHARES = [">1/2", ">=3/5", ">=2/3", ">=3/4", ">=1/1"];
 /** As statutes put it in the languages of the console, without the spaces. */
 const MORE_THAN = /^(morethan|over|mehrals|über|plusde)/i;
 const AT_LEAST = /^(atleast|mindestens|aumoins|≥)/i;
+/** As the console itself words a share of 1/2. */
+const HALF = /^(>?)(half|(die)?hälfte|(la)?moitié)$/i;
 
 /** @param {number} a @param {number} b @returns {number} */
 const commonDivisor = (a, b) => (b ? commonDivisor(b, a % b) : a);
@@ -25,7 +27,11 @@ function asFraction(text) {
 
 /** A whole number, or else a text that may be a share. @param {string | number} typed */
 export function typedAmount(typed) {
-  const text = plainDigits(String(typed)).replace(/\s/g, "").replace(MORE_THAN, ">").replace(AT_LEAST, "");
+  const words = plainDigits(String(typed)).replace(/\s/g, "");
+  const text = words
+    .replace(MORE_THAN, ">")
+    .replace(AT_LEAST, "")
+    .replace(HALF, (_, sign) => `${sign}1/2`);
   return /^\d{1,15}$/.test(text) ? Number(text) : asFraction(text);
 }
 
