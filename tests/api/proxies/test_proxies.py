@@ -78,7 +78,7 @@ async def test_a_holder_casts_a_ballot_for_each_member(town: Town) -> None:
 
     await until(lambda: notes(ann) and notes(cy))
     [to_holder], [to_member] = notes(ann), notes(cy)
-    assert "Your ballot was used" in to_holder and "Your ballot was used" not in to_member
+    assert "Thank you for taking part" in to_holder and "Thank you for taking part" not in to_member
     assert "Holder of your proxy: Member 1" in to_member
 
 
