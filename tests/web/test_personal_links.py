@@ -86,7 +86,9 @@ async def test_a_family_votes_on_one_phone_each_with_a_link_of_their_own(polls: 
         await ann_and_bo_vote_in_two_tabs(polls, phone, election, links)
         await cy_and_dee_vote_from_one_mailbox(polls, phone, links)
         assert await town.cast_count(election) == 4
-        await (await follow(polls, phone, links["Bo"])).wait_for_selector(".recorded")
+        returned = await follow(polls, phone, links["Bo"])
+        await returned.wait_for_selector("text=Your vote is final")
+        assert "Not your vote?" not in await returned.inner_text("main")
     async with polls.phone() as phone:
         await eve_moves_and_her_link_ends(polls, phone, election, links["Eve"], f"new@{domain}")
         await town.counted(election)

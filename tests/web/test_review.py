@@ -36,7 +36,9 @@ async def test_an_annual_vote_announces_each_rule_under_its_question_and_stores_
         ties = ["You settle it after the count", "The computer draws lots", "The motion fails."]
         await expect(page.locator(".reviewed-question .reviewed-rules")).to_contain_text(ties)
         await press(page, "Try it as a voter")
-        await expect(page.locator("#question-1-rule")).to_contain_text("In a tie, the computer draws lots.")
+        await expect(page.locator("#question-1-rule")).not_to_contain_text("In a tie")
+        await page.locator("dialog[open] #question-1").get_by_text("More rules").click()
+        await expect(page.locator("dialog[open] #question-1").get_by_text("the computer draws lots")).to_be_visible()
         assert await flaws(page) == []
         await page.keyboard.press("Escape")
         await press(page, "Send 1 invitation")

@@ -100,7 +100,18 @@ export function tieMessage(question) {
 }
 
 /** Says all the rules of a question that its method does not. @param {any} question */
-export function conditions(question, inMeeting = false, { inFull = false } = {}) {
+export const conditions = (question, inMeeting = false, { inFull = false } = {}) =>
+  ruleSentences(question, inMeeting, inFull).join(" ");
+
+/** Divides a question's rules into those that a voter needs in order to choose, and the others. @param {any} question */
+export function ballotRules(question, inMeeting = false) {
+  const essential = [...winningSentences(question, inMeeting), ...limitSentences(question.rules ?? {})];
+  const others = ruleSentences(question, inMeeting, false).filter((sentence) => !essential.includes(sentence));
+  return { essential: essential.join(" "), others: others.join(" ") };
+}
+
+/** @param {any} question @param {boolean} inMeeting @param {boolean} inFull @returns {string[]} */
+function ruleSentences(question, inMeeting, inFull) {
   const tie = tieMessage(question);
   const sentences = [
     ...winningSentences(question, inMeeting, inFull),
@@ -108,7 +119,7 @@ export function conditions(question, inMeeting = false, { inFull = false } = {})
     tie && t(tie),
     ...seatSentences(question, inMeeting),
   ];
-  return sentences.filter(Boolean).join(" ");
+  return sentences.filter(Boolean);
 }
 
 /** The options of a method that a voter should know. @param {any} question */
@@ -170,14 +181,19 @@ export function distinctRounds(rounds) {
   return { listed: isRepeated ? rounds.slice(0, length) : rounds, isRepeated };
 }
 
-/** Limits, terms, named seats, replacements and further rounds. @param {any} question @returns {string[]} */
-export function seatSentences({ method, rules = {}, oneOffice }, inMeeting = false) {
-  const { limits = [], terms, seat_names: seatNames = [], replacement, further_rounds: rounds = [] } = rules;
+/** @param {any} rules @returns {string[]} */
+function limitSentences({ limits = [] }) {
   const limit = ({ name, candidates, ...bounds }) =>
     [...(bounds.at_least ? ["at_least"] : []), "at_most"].map(
       (bound) =>
         bound in bounds && t(`rule.${bound}`, { name, names: candidates.join(", ") || "–", number: bounds[bound] }),
     );
+  return limits.flatMap(limit).filter(Boolean);
+}
+
+/** Limits, terms, named seats, replacements and further rounds. @param {any} question @returns {string[]} */
+export function seatSentences({ method, rules = {}, oneOffice }, inMeeting = false) {
+  const { terms, seat_names: seatNames = [], replacement, further_rounds: rounds = [] } = rules;
   // A further round's ballot lists only those after it, so rounds have no numbers here.
   const round = ({ field = "best", best, ...own }, at) => {
     const majority = Object.keys(own).length > 0 && majoritySentence({ method, rules: own }, inMeeting);
@@ -196,7 +212,7 @@ export function seatSentences({ method, rules = {}, oneOffice }, inMeeting = fal
   };
   const { listed, isRepeated } = distinctRounds(rounds.map(withConditions));
   return [
-    ...limits.flatMap(limit),
+    ...limitSentences(rules),
     terms && t("rule.terms", { terms: terms.join(", ") }),
     seatNames.length > 0 &&
       t(seatNames.length > 1 ? "rule.seat_names" : "rule.seat_name", { terms: seatNames.join(", ") }),

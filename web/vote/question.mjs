@@ -6,7 +6,7 @@ import { asWritten, button, choice, notice } from "../ui/components.mjs";
 import { parts, plainDigits, t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { conditions, worded } from "../ui/rules.mjs";
+import { ballotRules, conditions, worded } from "../ui/rules.mjs";
 import { prose } from "../ui/text.mjs";
 import * as answers from "./answers.mjs";
 import { orderOf } from "./order.mjs";
@@ -49,7 +49,7 @@ export function questionView(given) {
   const id = `question-${number}`;
   const form = html`
       <p class="hint" id="${id}-rule">${rule({ ...asked, question: given.question })}</p>
-      ${traitsOf(question.method).hasLists ? foldedRules(given) : nothing}
+      ${foldedRules(given)}
       ${withdrawn.length ? notice({ kind: "warn", text: parts("vote.withdrawn", { names: asWritten(withdrawn.join(", ")) }) }) : nothing}
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
       ${needsListForms(question) ? listForms.listForm(asked) : FORMS[answers.formOf(question)](asked)}`;
@@ -64,16 +64,21 @@ export function questionView(given) {
 
 /** @param {Asked} asked */
 function rule({ question, shown, inMeeting }) {
-  if (traitsOf(question.method).isMotion || isYesNo(question)) return conditions(question, inMeeting);
+  const { essential } = ballotRules(question, inMeeting);
+  if (traitsOf(question.method).isMotion || isYesNo(question)) return essential;
   const how = needsListForms(question) ? listForms.listInstruction(question) : instruction(question, shown);
   const count = question.rules?.seats;
-  const rules = traitsOf(question.method).hasLists ? "" : conditions(question, inMeeting);
+  const rules = traitsOf(question.method).hasLists ? "" : essential;
   return `${count > 1 ? t("vote.seats", { count }) : ""} ${how} ${rules}`.trim();
 }
 
-/** Folds the rules of lists away, because they would fill a phone's screen. @param {Asked} asked */
-const foldedRules = ({ question, inMeeting }) =>
-  html`<details class="hint"><summary>${t("vote.list.rules")}</summary><p>${conditions(question, inMeeting)}</p></details>`;
+/** Folds away the rules that choosing does not need, and all those of lists, which would fill a phone. @param {Asked} asked */
+function foldedRules({ question, inMeeting }) {
+  const { hasLists } = traitsOf(question.method);
+  const rules = hasLists ? conditions(question, inMeeting) : ballotRules(question, inMeeting).others;
+  const summary = t(hasLists ? "vote.list.rules" : "vote.rules");
+  return rules ? html`<details class="hint"><summary>${summary}</summary><p>${rules}</p></details>` : nothing;
+}
 
 function instruction(question, shown) {
   const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);

@@ -60,7 +60,7 @@ function recorded(booth, { ask, done, next }) {
     ${booth.wasSealed ? notice({ kind: "warn", text: t("vote.earlier") }) : nothing}
     ${whatComes(booth.shown ?? {})} ${countWait(booth.shown ?? {})} ${wrong(booth.problem)}
     ${receiptAdvice(booth)}
-    ${booth.wasThere && !booth.letter && booth.shown?.status === "open" && !booth.isForgotten ? html`<p>${t("vote.shared")}</p>` : nothing}
+    ${returnAdvice(booth)}
     <div class="actions">
       ${
         isCounted
@@ -85,6 +85,13 @@ const confirmation = () => html`
     <p>${t("vote.signed")}</p>
   </div>
 `;
+
+/** Tells a returning voter that her vote is final. Without a link or a code, the visitor may be somebody else. @param {Booth} booth */
+function returnAdvice({ wasThere, isForgotten, letter, shown }) {
+  if (!wasThere || isForgotten || shown?.status !== "open") return nothing;
+  const isIdentified = letter || api.link;
+  return html`<p>${t("vote.is_final")}</p>${isIdentified ? nothing : html`<p>${t("vote.shared")}</p>`}`;
+}
 
 /** Advises saving the receipt if this device will not, or may not, keep it until the count. @param {Booth} booth */
 function receiptAdvice({ forgetsReceipt, isForgotten, shown }) {

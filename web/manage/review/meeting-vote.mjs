@@ -46,7 +46,9 @@ export class MeetingVoteReview extends Component {
   /** Describes what the rules will do, once no spelling is in doubt. @param {Election} vote */
   effects(vote) {
     const findings = this.findingsFor(vote);
-    return findings && !this.nearMatchIn(vote) ? [idleRuleNotices(findings.review), ruleEffects(findings.review)] : nothing;
+    return findings && !this.nearMatchIn(vote)
+      ? [idleRuleNotices(findings.review), ruleEffects(findings.review)]
+      : nothing;
   }
 
   /** @param {Election} vote @param {() => Promise<unknown>} onChanged */
