@@ -6,7 +6,7 @@ from ballot.voting.readable import MEANINGS
 GROUPS = {
     "preparation": """
         drafts attachments committee succession nominations
-        roll voting_codes lost_code_file proxies instructions named_holder
+        roll removal_reasons voting_codes lost_code_file proxies instructions named_holder
         trustees trustee_keys enrolling key_making TrusteeKeyDropped
     """,
     "voting": """

@@ -39,6 +39,7 @@ from .election.paper import ConfirmPaperBallots, EnterPaperBallots, TickPaperVot
 from .election.pausing import CancelPaused, PauseElection, ResumeElection
 from .election.proxies import GiveProxy, ProxySettings, TakeProxyBack
 from .election.reminders import PlanReminders, SendPlannedReminder
+from .election.removal_reasons import ExplainRemoval
 from .election.replacements import CopyCorrections
 from .election.retention import AskErasure, KeepRecords
 from .election.retraction import RetractAttendance

@@ -44,6 +44,7 @@ from .election.paper import PaperBallotsConfirmed, PaperBallotsEntered, PaperVot
 from .election.pausing import ElectionPaused, ElectionResumed
 from .election.proxies import ProxyGiven, ProxyTakenBack
 from .election.reminders import RemindersPlanned
+from .election.removal_reasons import RemovalExplained
 from .election.retention import ErasureAsked, RecordsKept
 from .election.roll import RollListed, VoterChanged, VotersAdded
 from .election.roll_call import RollCalled

@@ -484,6 +484,14 @@ class Removal(TableRow, frozen=True):
     voter: bytes
 
 
+@table("removal_reasons", Scope.NODES)
+class RemovalReason(TableRow, frozen=True):
+    """`at` is the entry that last said why this voter was taken off the roll."""
+
+    election: bytes
+    voter: bytes
+
+
 @table("roll_versions", Scope.RULES)
 class RollVersion(TableRow, frozen=True):
     """`at` is the version of the roll."""

@@ -1,4 +1,4 @@
-"""The tables that name members: attendance, proxies, and exclusions."""
+"""The tables that name members: attendance, proxies, exclusions and removals."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime
@@ -115,6 +115,14 @@ def exclusion_table(words: Catalogue, record: MinutesRecord, vote: VoteRecord) -
         yield from _table(
             words, {"minutes.excluded.holder": [meeting.members[member] for member in vote.barred_holders]}
         )
+
+
+def removal_table(words: Catalogue, record: MinutesRecord) -> Iterator[TableBlock]:
+    columns: dict[str, Sequence[Cell]] = {
+        "minutes.member": [member_cell(removal.member) for removal in record.removal_reasons],
+        "minutes.reason": [removal.reason for removal in record.removal_reasons],
+    }
+    return _table(words, columns)
 
 
 def answer_text(words: Catalogue, question: Question, answer: Sequence[int | str]) -> str:

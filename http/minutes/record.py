@@ -48,6 +48,7 @@ from ..views.meetings import MeetingView, total_attendance
 from ..views.members import member_cell, member_views
 from ..views.minutes import minutes_view, representations
 from ..views.proxies import CommitteeProxyList
+from ..views.removal_reasons import RemovalReasonView, removal_reason_list
 from ..views.results import ResultsView, results_of, time_of_entry
 from .nominations import PositionNominations, read_nominations
 
@@ -134,6 +135,7 @@ class MinutesRecord:
     nominations: Sequence[PositionNominations] = ()
     shares: Weight = 0
     has_erasures: bool = False
+    removal_reasons: Sequence[RemovalReasonView] = ()
 
 
 async def read_record(services: Services, req: Request, user: bytes, election: bytes) -> MinutesRecord:
@@ -159,7 +161,15 @@ async def read_record(services: Services, req: Request, user: bytes, election: b
         nominations=await services.ask(read_nominations, services.private, bytes(shown.id)),
         remarks=(await services.ask(newest_remarks, services.private, bytes(shown.id)))[0],
         proxies=await committee_proxy_list(services, user, bytes(shown.id)) if has_proxies else None,
+        removal_reasons=await _removal_reasons(services, user, record),
     )
+
+
+async def _removal_reasons(services: Services, user: bytes, record: MinutesRecord) -> list[RemovalReasonView]:
+    """Each round of an election has a roll of its own, and a meeting has one list."""
+    elections = [record.election] if record.meeting else [vote.election for vote in record.votes]
+    lists = [await removal_reason_list(services, user, bytes(one.id)) for one in elections if one.seat is not None]
+    return [reason for one in lists for reason in one.reasons]
 
 
 async def _election(services: Services, user: bytes, election: bytes) -> MinutesRecord:

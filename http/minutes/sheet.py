@@ -32,7 +32,7 @@ from ..actions.scheme import actions_of
 from .counts import other_counts, round_number
 from .nominations import nomination_table
 from .offices import keeps_one_office
-from .people import proxy_table
+from .people import proxy_table, removal_table
 from .record import MinutesRecord, VoteRecord
 from .roll_calls import NamedQuestion, roll_call_tables
 from .votes import VoteWriter, first_rounds_in, is_show_of_hands, note, own_corrections
@@ -63,8 +63,9 @@ class MinutesSheet(VoteWriter):
         signatures = SignatureBlock(words("minutes.place_and_date"), named or signatories)
         counts = self.section("minutes.annex.counts", other_counts(words, record.votes))
         roll_calls = self.section("minutes.annex.named", roll_call_tables(words, record, list(self._roll_calls())))
+        removals = self.section("minutes.annex.removals", removal_table(words, record))
         annexes = [
-            [*roll_calls, *counts, *lists, *self.section("minutes.annex.proxies", proxies)],
+            [*roll_calls, *counts, *lists, *self.section("minutes.annex.proxies", proxies), *removals],
             list(self._technical_annex()),
         ]
         title = words("minutes", title=self.title)

@@ -42,13 +42,16 @@ class QuorumList(msgspec.Struct, frozen=True):
     quorums: list[QuorumView]
 
 
-async def quorum_list(services: Services, user: bytes, election: bytes) -> QuorumList:
+async def quorum_list(services: Services, user: bytes, election: bytes, without: bytes | None = None) -> QuorumList:
+    """Lists the quorums as they are, or as they would be `without` this voter."""
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
         questions = (await services.draft(connection, row)).questions
         if not any("quorum" in question.rules for question in questions):
             return QuorumList([])
         voters = await franchises.on_roll(connection, election)
+        if without:
+            voters -= await franchises.of_voter(connection, election, without)
         members = await franchises.listed(connection, row.meeting) if row.meeting else voters
         began = await franchises.voted(connection, election, only_online=True)
         on_paper = await franchises.voted(connection, election) - began if row.voted_offline else Counter()

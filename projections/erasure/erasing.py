@@ -14,7 +14,7 @@ from ...ledger.turns import take_turn
 from ...voting.commands import EraseUser
 from ...voting.election.mail import REPEATED
 from ...voting.election.nominations import TEXT_KIND
-from ...voting.election.redaction import REDACTION, CopiedPart, may_redact
+from ...voting.election.redaction import REASONS, REDACTION, CopiedPart, may_redact
 from ...voting.election.second_step import SECOND_STEP_KINDS
 from ...voting.events import EventError, ListedAddress, PrivateErased, person_erased, read_event, read_private
 from ...voting.life_cycle import Status
@@ -31,7 +31,8 @@ OWN = ("UserRegistered", "PasswordChanged", "TrusteeInvited", *SECOND_STEP_KINDS
 ROLLS = ("VotersAdded", "VotersKept", "AddressesKept")
 DRAFTS = ("ElectionDrafted", "ElectionAmended", "AttachmentStored", "NominationsCalled")
 MAIL = ("MailClaimed", "MailReported", "MailBounced")
-ABOUT_A_MEMBER = ("ExclusionChanged", "HolderInstructed", "ProxyDirected", "ContestsDirected", "HolderAgreed")
+ABOUT_A_MEMBER = (*REASONS, "HolderInstructed", "ProxyDirected", "ContestsDirected", "HolderAgreed")
+ABOUT_A_MEMBER_SQL = ", ".join(f"'{kind}'" for kind in ABOUT_A_MEMBER)
 
 _NAMED = "select index, kind, public from ledger_entry where index = any(%b::bigint[]) order by index"
 _ORGANISED = "select election from elections where organiser = any(%b::bytea[])"
@@ -75,7 +76,7 @@ _ABOUT_VOTERS = " union all ".join(
           and index between (select drafted_at from elections where election = %(election)b) and {last}"""
     for kinds, last in (
         ("'VotersAdded', 'VotersKept'", "(select max(at) from roll where election = %(election)b)"),
-        ("'ExclusionChanged', 'HolderInstructed', 'ProxyDirected', 'ContestsDirected', 'HolderAgreed'", "%(before)b"),
+        (ABOUT_A_MEMBER_SQL, "%(before)b"),
         ("'NominationTextStored'", "%(before)b"),
     )
 )
@@ -232,12 +233,12 @@ async def _redactable(connection: Connection, named: Collection[Part], erasure: 
 
 
 async def _about_voters(connection: Connection, election: bytes | None, before: int) -> set[Part]:
-    """The roll, and voters' instructions and nominations. The reasons for exclusions were redacted, and stay."""
+    """The roll, and voters' instructions and nominations. The `REASONS` were redacted, and stay."""
     values = {"election": election, "before": before}
     found: set[Part] = set(await select(connection, _ADDRESS_ENTRIES, values))
     for index, kind, public in await select(connection, _ABOUT_VOTERS, values):
         await take_turn()
-        if named_in(public, "election") == election and kind != "ExclusionChanged":
+        if named_in(public, "election") == election and kind not in REASONS:
             found.add((index, kind))
     return found
 

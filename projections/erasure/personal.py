@@ -5,13 +5,14 @@ from msgspec.structs import astuple
 from ...ledger.errors import Unavailable
 from ...voting import commands as c
 from ...voting.election.nominations import TEXT_KIND
+from ...voting.election.redaction import REASONS
 from ...voting.events import ListedAddress, PrivateAddresses
 from ..db.private import IS_READABLE, PrivateReader, named_in
 from ..db.rows import Connection, column, select
 from ..elections.attachments import unerased_entries
 from ..elections.nominations import texts_about
 from ..elections.queries import tag_of
-from .erasing import needed_by
+from .erasing import ABOUT_A_MEMBER_SQL, needed_by
 from .identities import tags_of
 from .redacting import notes_of
 
@@ -31,9 +32,7 @@ _SECOND_STEPS = _parts_of(
 _INVITED = _parts_of("kind = 'TrusteeInvited'")
 _DRAFTS = _parts_of("kind in ('ElectionDrafted', 'ElectionAmended')")
 _CALLS = _parts_of("kind = 'NominationsCalled'")
-_ABOUT_A_MEMBER = _parts_of(
-    "kind in ('ExclusionChanged', 'HolderInstructed', 'ProxyDirected', 'ContestsDirected', 'HolderAgreed')"
-)
+_ABOUT_A_MEMBER = _parts_of(f"kind in ({ABOUT_A_MEMBER_SQL})")
 _ACCOUNT = "select user_id from accounts where tag = %b"
 _ROLLS = """
 select election, voter, address_at, kind, status = 'draft' and weight is null
@@ -113,8 +112,7 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
         found.rolls.append(_kept(address_at, election, hidden.addresses if hidden else [], voter))
         found.parts.append(c.Part(address_at, kind))
         about = await _naming(connection, _ABOUT_A_MEMBER, "voter", voter)
-        # The reason for an exclusion belongs to the record, and was redacted.
-        found.parts.extend(part for part in about if is_off_a_draft or part.kind != "ExclusionChanged")
+        found.parts.extend(part for part in about if is_off_a_draft or part.kind not in REASONS)
         texts = await texts_about(connection, election, voter, unmatched=not is_off_a_draft)
         found.parts.extend(c.Part(index, TEXT_KIND) for index in texts)
         if is_off_a_draft:

@@ -24,6 +24,7 @@ from ...voting.election.mail import MailBounced, MailReported, Settled
 from ...voting.election.messages import read_private
 from ...voting.election.nominations import NominationChanged
 from ...voting.election.redaction import COPIED, DRAFTS, MAIL_REPORTS, NOTES, TEXTS, MailStates, Redact, may_redact
+from ...voting.election.removal_reasons import RemovalExplained
 from ...voting.life_cycle import CANCELLED, FINISHED
 from ...voting.meetings.agenda import Agenda
 from ...voting.redactor import Redactor, outline, texts_in, without_ballot
@@ -243,6 +244,9 @@ def _redacted(entry: Entry, redactor: Redactor, shortens: bool) -> bytes:
         return (
             content if reason == exclusion.reason else ExclusionChanged.Private(reason, exclusion.is_inherited).encode()
         )
+    if entry.kind == "RemovalExplained" and (removal := read_private(entry, RemovalExplained.Private)):
+        reason = redactor.exclusion_reason(named_in(entry.public, "voter"), removal.reason)
+        return content if reason == removal.reason else RemovalExplained.Private(reason).encode()
     with suppress(ValueError, msgspec.MsgspecError):
         if entry.kind not in DRAFTS:
             return redactor.fields(content)

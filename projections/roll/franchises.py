@@ -20,6 +20,13 @@ async def on_roll(connection: Connection, election: bytes) -> Counter[Franchise]
     return await _counted(connection, query, election)
 
 
+async def of_voter(connection: Connection, election: bytes, voter: bytes) -> Counter[Franchise]:
+    """Returns this voter's part of `on_roll`, which is empty if she is not on it."""
+    query = """select weight, decimals, "group", 1 from roll
+               where election = %b and voter = %b and weight is not null and guest is not true"""
+    return await _counted(connection, query, election, voter)
+
+
 async def to_come(connection: Connection, election: bytes) -> Counter[Franchise]:
     """Who may be on the roll at the opening. For a vote of a meeting these are all its members, present or not."""
     query = """select weight, decimals, "group", voters from franchises

@@ -93,6 +93,7 @@ export const KINDS = {
   ElectionReissued: { election: id, original: id, by: blob, casts: count },
   RemarksWritten: { election: id },
   RemindersPlanned: { election: id, times_us: list(moment, 20) },
+  RemovalExplained: { election: id, voter: id },
   ErasureAsked: {},
   RecordsKept: { election: id, until_us: count },
   AttendanceRetracted: { election: id, voter: id },
@@ -212,6 +213,7 @@ export const LIFE_CYCLE = {
   ProxyTakenBack: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   ElectionReissued: when(["draft"], "ballots", "InvalidReissue"),
   RemarksWritten: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
+  RemovalExplained: when(["draft", "scheduled", "open"], "ballots", "ChangedAfterFreeze"),
   RecordsKept: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
   AttendanceRetracted: when(["draft"], "ballots", "OutsideMeeting"),
   RollListed: when(["draft"], "ballots", "ChangedAfterFreeze"),
@@ -326,7 +328,7 @@ export const MEANINGS = new Map([["ElectionCancelled", "ElectionConcluded"], ["R
 
 /** The kinds and meanings in each group that readers can choose. */
 export const GROUPS = {
-  preparation: ["AttachmentStored", "BallotFilled", "CeremonyStarted", "CodeFileLost", "CodesGiven", "CommitteeChanged", "ContestsDirected", "DealDisputed", "ElectionAmended", "ElectionDrafted", "ElectionHandedOver", "ElectionPassedOn", "HolderAgreed", "HolderInstructed", "HolderNamed", "HolderReleased", "KeyConfirmed", "KeyDealt", "MixKeyDropped", "MixTrusteeEnrolled", "NominationChanged", "NominationTextStored", "NominationsCalled", "ProxyDirected", "ProxyGiven", "ProxyTakenBack", "TrusteeEnrolled", "TrusteeInvited", "TrusteeKeyDropped", "TrusteeWithdrawn", "VoterChanged", "VotersAdded"],
+  preparation: ["AttachmentStored", "BallotFilled", "CeremonyStarted", "CodeFileLost", "CodesGiven", "CommitteeChanged", "ContestsDirected", "DealDisputed", "ElectionAmended", "ElectionDrafted", "ElectionHandedOver", "ElectionPassedOn", "HolderAgreed", "HolderInstructed", "HolderNamed", "HolderReleased", "KeyConfirmed", "KeyDealt", "MixKeyDropped", "MixTrusteeEnrolled", "NominationChanged", "NominationTextStored", "NominationsCalled", "ProxyDirected", "ProxyGiven", "ProxyTakenBack", "RemovalExplained", "TrusteeEnrolled", "TrusteeInvited", "TrusteeKeyDropped", "TrusteeWithdrawn", "VoterChanged", "VotersAdded"],
   voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CastAnnounced", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionPaused", "ElectionReissued", "ElectionResumed", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded"],
   result: ["BallotsPublished", "BoardAttested", "BoardRejected", "CountAbandoned", "CountAllowed", "CountAttested", "ElectionConcluded", "ElectionGivenUp", "MixCancelled", "MixKeyLost", "MixPartSent", "MixStarted", "MixStepAttested", "NamedBallotsPublished", "NomineeRulingMade", "RemarksWritten", "RulingMade", "RulingTakenBack", "TallyAttested", "TallyPublished", "TallySeeds", "TieConceded", "TrusteeKeyLost", "TrusteeKeyReleased", "UnopposedRulingMade", "UnopposedRulingTakenBack", "VoteAnnulled", "WithdrawalsAnnulled"],
   meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "RollCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],

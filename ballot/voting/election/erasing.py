@@ -120,7 +120,7 @@ ERASABLE = frozenset(
         *("UserRegistered", "PasswordChanged", "VotersAdded", "VotersKept", "AddressesKept", "TrusteeInvited"),
         *("MailClaimed", "MailReported", "MailBounced", "ElectionDrafted", "ElectionAmended", "AttachmentStored"),
         *("AgendaWritten", "RemarksWritten", "ExclusionChanged", "HolderInstructed", "ProxyDirected", "HolderAgreed"),
-        *("ContestsDirected", "NominationsCalled", "NominationTextStored"),
+        *("ContestsDirected", "NominationsCalled", "NominationTextStored", "RemovalExplained"),
         *SECOND_STEP_KINDS,
     )
 )

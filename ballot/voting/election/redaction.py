@@ -22,12 +22,14 @@ REDACTION = "redaction"
 NOTES = ("AgendaWritten", "RemarksWritten")
 DRAFTS = ("ElectionDrafted", "ElectionAmended")
 MAIL_REPORTS = ("MailReported", "MailBounced")
+REASONS = ("ExclusionChanged", "RemovalExplained")
+"""They are about one voter, but belong to the record. So erasing her redacts them, and they stay."""
 COPIED = (
     *NOTES,
     *DRAFTS,
     *MAIL_REPORTS,
     "MailOrdered",
-    "ExclusionChanged",
+    *REASONS,
     "NominationsCalled",
     "NominationTextStored",
 )
@@ -40,7 +42,7 @@ def may_redact(index: int, kind: str, status: Status, draft_at: int) -> bool:
     """Until an election is over, its ballot and its mail depend on its newest draft and on most other texts."""
     if status in FINISHED:
         return kind in TEXTS
-    return kind in (*NOTES, "ExclusionChanged") or (kind in DRAFTS and index < draft_at)
+    return kind in (*NOTES, *REASONS) or (kind in DRAFTS and index < draft_at)
 
 
 class MailStates(NamedTuple):

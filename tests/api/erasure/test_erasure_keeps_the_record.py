@@ -176,20 +176,28 @@ class Club:
     async def hold_vote(self):
         scheme = self.dice.choice(("open", "blind", "mixnet"))
         fields = {"title": "Dues", "scheme": scheme, "description": self.sentence(), "proxies": 1, "paper": True}
+        fields["late_voters"] = True
         self.election = unb64((await self.ask("POST", "/api/elections", fields | motion()))["id"])
         await self.organiser.amend(self.election, {"description": "Please vote."})
         ids = await self._enrol(self.election)
-        online, giver, on_paper, _ = self._parts()
+        online, giver, on_paper, leaver = self._parts()
         await self.organiser.proxies(self.election).record(giver.email, online.email)
         trustees = await invite_trustees(self.server, self.election, 1) if scheme == "mixnet" else []
         if trustees:
             await make_keys(self.server, trustees)
         await self.organiser.open(self.election)
         await self._invite(self.election)
+        await self._strike_off(ids[leaver.email], leaver)
         await self._vote_and_count(self.election, online, ids[on_paper.email], on_paper.weight, trustees)
         await self.organiser.mail(self.election, "result")
         await mailed(self.server, self.election)
         await self._remark(self.election)
+
+    async def _strike_off(self, voter, member):
+        self.struck_off = member
+        await self.organiser.remove_voter(self.election, voter)
+        reason = f"{member.name} has left. {self.sentence()}"
+        await self.ask("PUT", f"/api/elections/{b64(self.election)}/roll/{b64(voter)}/reason", {"reason": reason})
 
     async def hold_vote_with_codes(self):
         vote = await Coded.drafted(self.server, "both", scheme="open")
@@ -332,7 +340,8 @@ async def test_people_leave_a_generated_club_and_its_record_stays(server, seed):
     assert [block for block in after if block.get("text") != NOTE] == minutes
     assert len(after) == len(minutes) + len(club.held)
     assert f"<{club.members[4].email}>: unknown" in await club.answers(), "another member's bounce keeps its reason"
-    assert sum(["erased" in voter async for voter in club.organiser.voters(club.election)]) == 3
+    on_roll = [member for member in leaving if member is not club.struck_off]
+    assert sum(["erased" in voter async for voter in club.organiser.voters(club.election)]) == len(on_roll)
     for entry in (await server.entries())[written:]:
         assert KINDS[entry.kind].since < 7 and club.meeting not in entry.public
     await assert_audit_and_rebuild_pass(server)

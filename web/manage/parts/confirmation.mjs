@@ -15,6 +15,7 @@ const ID = "confirmation";
  * @property {string} [title]
  * @property {string} [no]
  * @property {unknown} [text] Or a function that reads it from a node.
+ * @property {() => unknown} [fields] Draws fields below the text.
  * @property {import("#api").Schemas["TrialBody"]} [mail] Ignored where voters have no addresses.
  * @property {boolean} [isMailOptional]
  * @property {{label: string, about: string}} [option] A box that is ticked at first.
@@ -49,7 +50,7 @@ export async function confirmStep(desk, step) {
     desk.refuse(problem.field, problem.text);
   };
   const view = () => {
-    const content = html`${typeof text === "string" ? html`<p>${text}</p>` : text}
+    const content = html`${typeof text === "string" ? html`<p>${text}</p>` : text} ${step.fields?.() ?? nothing}
       ${option ? checkbox("option", option.label, hasOption, chooseOption, option.about) : nothing}
       ${preview && isMailOptional ? checkbox("mail", t("correct.mail"), sendsMail, choose) : nothing}
       ${sendsMail ? preview?.view() : nothing}`;

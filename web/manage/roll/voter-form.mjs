@@ -9,7 +9,6 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { locale, plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { act } from "../codes/acts.mjs";
 import { checkbox } from "../parts/choices.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { Form } from "../parts/form.mjs";
@@ -17,6 +16,7 @@ import { IN_TAB } from "../parts/keep.mjs";
 import { lacksNames } from "../parts/names.mjs";
 import { Stopped } from "../parts/prompt.mjs";
 import { wholeRoll } from "../parts/roll-pages.mjs";
+import { confirmRemoval } from "./removal.mjs";
 import { addVoters, areInvited, correctVoters, linesOf, nothingSent, rollVersion } from "./roll-sending.mjs";
 
 /**
@@ -116,16 +116,15 @@ export class VoterForm {
         this.opened.clear();
         await this.onChanged(t("roll.mailed", { email }));
       });
-    const remove = () => act(desk, "remove", { voter: voter.id, version: voter.version });
-    const onYes = () => this.#change(form, () => remove().then(() => t("roll.removed", { email })));
-    const removal = { title: t("roll.remove.title"), text: label, yes: t("roll.remove"), no: t("cancel"), onYes };
+    const onYes = (/** @type {() => Promise<void>} */ remove) =>
+      this.#change(form, () => remove().then(() => t("roll.removed", { email })));
     const hasOtherAddress = mayCorrect && form.text("email").toLowerCase() !== (voter.email ?? "").toLowerCase();
     const savingSends = mayMail && hasOtherAddress && form.text("email") && voter.status !== "added";
     const content = () => html`${mayCorrect ? this.#fields(form, isDraft) : nothing}
       <div class="actions">
         ${mayCorrect ? button(t(savingSends ? "roll.save_and_send" : "save"), { type: "submit" }) : nothing}
         ${mayMail && !hasOtherAddress ? button(t(voter.status === "added" ? "roll.invite" : "roll.mail"), { onClick: mail }) : nothing}
-        ${mayRemove ? button(t("roll.remove"), { onClick: () => confirmStep(desk, removal) }) : nothing}
+        ${mayRemove ? button(t("roll.remove"), { onClick: () => confirmRemoval(desk, voter, label, onYes) }) : nothing}
       </div>`;
     if (isOpen) return [toggle, form.view(content(), () => this.#save(form, voter, isDraft))];
     return [toggle, isUnsaved(form) ? html`<span class="tag warn">${t("roll.unsaved")}</span>` : nothing];

@@ -1,0 +1,32 @@
+"""The question before a voter is taken off the roll of an open vote."""
+
+import pytest
+
+from tests.stories.people import confirm, look, press, says
+from tests.support.drafting import Committee
+from tests.support.meetings import motion
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+
+@pytest.fixture
+def committee(town):
+    return town.run(Committee.of(town))
+
+
+async def test_it_shows_the_new_quorum_and_keeps_the_reason_through_a_reload(committee, console):
+    questions = [motion("New by-laws?", quorum="1/2")]
+    vote = await committee.opened(members=["Ilka Moor", "Otto Reed"], questions=questions, late_voters=True)
+    async with console.at(f"{vote.id}/voters") as sue:
+        page = sue.page
+        await page.click("[aria-label^='Change: Ilka Moor']")
+        await press(page, "Take off the roll")
+        await says(page, "New by-laws?", "The quorum falls from 3 to 2 voters.")
+        await page.get_by_label("Reason (optional)").fill("She has moved away.")
+        await look(page, "removal")
+        await page.reload()
+        await press(page, "Take off the roll")
+        await confirm(page, "Take off the roll")
+        await says(page, "is off the roll")
+    [removal] = (await vote.get("/roll/reasons"))["reasons"]
+    assert (removal["member"]["name"], removal["reason"]) == ("Ilka Moor", "She has moved away.")
