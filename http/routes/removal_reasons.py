@@ -1,16 +1,16 @@
 """/api/elections/{id}/roll/reasons: why voters were taken off the roll."""
 
+import secrets
 from typing import Annotated
 
 import msgspec
-from falcon.asgi import Request
 
 from ...voting import commands as c
 from ...voting.election.corrections import MOST_LETTERS
 from ..actions.texts import tidy_text
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.parse import Input, doc
-from ..services import Routes, derive_id
+from ..services import Routes
 from ..views.removal_reasons import RemovalReasonList, removal_reason_list
 
 
@@ -28,16 +28,13 @@ class RemovalReasons(Routes):
         f"PUT {ELECTION}/roll/{{voter:b64(16)}}/reason",
         "organiser",
         "UnknownVoter StillOnRoll TooLate BadDefinition",
-        appends=True,
         private_body=True,
         example={"reason": "She has moved away."},
     )
-    async def explain_removal(
-        self, req: Request, user: bytes, election: bytes, voter: bytes, body: RemovalReasonBody
-    ) -> None:
+    async def explain_removal(self, user: bytes, election: bytes, voter: bytes, body: RemovalReasonBody) -> None:
         """Say why a voter was taken off the roll.
 
         Only the committee can read the reason, also in its minutes. An erasure redacts it like an exclusion's.
         """
         reason = tidy_text(body.reason, "the reason")
-        await self._services.record(c.ExplainRemoval(derive_id(req, user, "reason"), election, user, voter, reason))
+        await self._services.record(c.ExplainRemoval(secrets.token_bytes(16), election, user, voter, reason))

@@ -85,6 +85,7 @@ def everything() -> list[c.Command]:
         ),
         c.TakeProxyBack(other.command("back"), other.election, b"", b"", other.listed(who), other.listed(holder)),
         c.EditRoll(other.command("edit"), other.election, other.organiser, [c.VoterEdit(other.listed(holder), None)]),
+        c.ExplainRemoval(other.command("why"), other.election, other.organiser, other.listed(holder), "He has left."),
         c.CopyCorrections(bytes(range(16)), other.election, other.organiser, [(other.new_voter("typo"), b"n" * 16)]),
         c.MergeClasses(other.election, other.organiser, 1, [((2, ""), (1, ""))], [other.listed(who)], unasked=True),
         c.StoreAttachment(other.election, other.organiser, bytes(32), 0, b"%PDF-"),

@@ -2,7 +2,7 @@
 // The question before a voter is taken off the roll: what that does to each quorum, and why she leaves.
 
 import { api } from "../../ui/api.mjs";
-import { asWritten, notice } from "../../ui/components.mjs";
+import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
@@ -27,7 +27,7 @@ async function quorumNotices({ election, path }, voter) {
   const [now, later] = await Promise.all([api.get(`${path}/quorum`), api.get(`${path}/quorum?without=${voter.id}`)]);
   return now.quorums.flatMap(({ question, by, needed: before }) => {
     const after = later.quorums.find((quorum) => quorum.question === question)?.needed ?? before;
-    const title = asWritten(election.questions[question].text);
+    const title = election.questions[question].text;
     return after === before ? [] : notice({ kind: "warn", title, text: t(`quorum.falls.${by}`, { before, after }) });
   });
 }
