@@ -484,7 +484,7 @@ class Removal(TableRow, frozen=True):
     voter: bytes
 
 
-@table("removal_reasons", Scope.NODES)
+@table("removal_reasons", Scope.RULES)
 class RemovalReason(TableRow, frozen=True):
     """`at` is the entry that last said why this voter was taken off the roll."""
 
