@@ -239,6 +239,8 @@ _RESULTS: Example = {
         "exposed_by_reentry": False,
         "open_during_fork": False,
         "broke_rule": False,
+        "lost_periods": [],
+        "allowed_double_votes": False,
     },
     "at_opening": [None],
     "annulled": None,

@@ -33,11 +33,12 @@ def test_a_restore_cancels_and_repeats_an_election_that_waits_for_its_trustees(l
         assert (await town.ask("GET", "/api/elections", **script)).status == 200
         node.kill_ledger()
         node.settings.node_settings().state_file.unlink()
-        _, report = await restore._go_on(node.settings, is_rehearsal=True)
-        assert '"Board" is cancelled, because it may have been counted after the backup' in report[-1]
+        _, lines = await restore._go_on(node.settings, is_rehearsal=True)
+        report = "\n".join(lines)
+        assert '"Board" is cancelled, because it may have been counted after the backup' in report
         node.start_ledger()
         await asyncio.to_thread(town.cluster.wait_ready)
-        assert "All API keys have ended (1)" in report[-2]
+        assert "All API keys have ended (1)" in report
         assert (await town.ask("GET", "/api/elections", **script)).json["refusal"] == "ApiKeyEnded"
 
         async def is_erased():

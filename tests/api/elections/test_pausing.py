@@ -12,6 +12,7 @@ from ballot.client.api import Refused
 from ballot.client.trust import UnconfirmedRecovery, Untrusted
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import orders
+from tests.support.api.keyed_script import AFTER_A_RESTORE, Script
 from tests.support.coded import Coded, in_days
 from tests.support.in_process import InProcessCluster
 from tests.support.meetings import MOTION
@@ -299,3 +300,18 @@ async def test_a_script_sends_a_lost_ballot_again_once_it_accepts_the_recovery(t
     await wait_a_day(town)
     await town.counted(election)
     assert first_round(await town.organiser.results(election)) == [0, 1, 0]
+
+
+async def test_an_idempotency_key_repeats_a_request_and_drops_no_other(town):
+    election, (voter, _) = await open_with(town, 2)
+    repeated, _ = await open_with(town, 1)
+    await restore_town(town, pause=True)
+    script = Script(town)
+    script.ids["election"] = b64(repeated)
+    assert (await script.repeats("voteAgain"))["replaced_by"]
+    script.ids["election"] = b64(election)
+    statements = {"never_ended": True}, {"never_ended": False}
+    await script.refuses("resumeElection", *statements, refusal=(400, "MalformedBody"))
+    with script.altering(voter.account, "castSignedIn", "ballot"):
+        await voter.vote(election, 0)
+    assert script.tried == AFTER_A_RESTORE

@@ -12,7 +12,7 @@ from ballot.schemes.blind.client.trustee import Trustee
 from ballot.schemes.mixnet.client.trustee import shown_attempt
 from ballot.voting import codes
 from tests.support.api.erasure import mailed
-from tests.support.api.keyed_script import REUSED, Script, address, refusal_of, voters
+from tests.support.api.keyed_script import AFTER_A_RESTORE, REUSED, Script, address, refusal_of, voters
 from tests.support.coded import in_days
 from tests.support.drafting import Vote, question
 from tests.support.mix_town import count_mixnet, invite_trustees, make_keys
@@ -329,5 +329,5 @@ async def test_no_route_reports_a_second_request_as_done_and_drops_it(town, comm
         await story(script, committee)
     with running_provider(tmp_path) as provider:
         await sign_in_at(provider, script)
-    assert script.tried == script.routes.keys()
+    assert script.tried == script.routes.keys() - AFTER_A_RESTORE
     assert (await town.audit()).findings == []

@@ -35,6 +35,7 @@ from tests.world.life import EPOCHS, Ledger, Life, stuff
 from tests.world.log import chain, members
 from tests.world.mixnet import MixVote
 from tests.world.nominations import Nominating
+from tests.world.paused import resumed_log
 from tests.world.rounds import runoff_log
 
 pytestmark = pytest.mark.cluster
@@ -168,7 +169,7 @@ def restored() -> Ledger:
     return vote.log
 
 
-LOGS = (rare_events, every_command, rejected_shuffle, open_nominations, restored, runoff_log)
+LOGS = (rare_events, every_command, rejected_shuffle, open_nominations, restored, resumed_log, runoff_log)
 
 
 @pytest.mark.parametrize("log", LOGS)

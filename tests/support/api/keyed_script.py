@@ -9,6 +9,8 @@ from ballot.http.reference.openapi import document
 from ballot.ledger.format.base64url import b64, unb64
 
 REUSED = (422, "IdempotencyKeyReused")
+AFTER_A_RESTORE = {"resumeElection", "voteAgain", "castSignedIn"}
+"""These are tried with the other tests of pauses, on a single server."""
 
 
 def address():
