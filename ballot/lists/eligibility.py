@@ -1,4 +1,4 @@
-"""Reads a column such as "Eligible to vote". `web/lists/eligibility.mjs` does the same.
+"""Reads a column such as "Eligible to vote". `web/lists/eligibility.mjs` recognises the same columns.
 
 >>> doubtful_cells("Eligible to vote", ["Yes", "No", "pending"]), doubtful_cells("Non-voting", ["x", ""])
 ({'No': 'no', 'pending': 'unclear'}, {'x': 'no'})

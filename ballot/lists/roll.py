@@ -1,6 +1,6 @@
 """Reads a list of voters from a file: which members it names, and which lines are refused, and why.
 
-`web/lists/roll.mjs` does the same in a browser, and one table of cases holds both to the same result.
+The console has its own rules, in `web/lists/checking/`. `tests/lists/test_page_and_command.py` lists the differences.
 """
 
 from msgspec.structs import replace

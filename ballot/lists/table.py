@@ -1,4 +1,4 @@
-"""Reads the rows of a list of voters whose columns have their roles. `web/lists/table.mjs` does the same."""
+"""Reads the rows of a list of voters whose columns have their roles."""
 
 import re
 import unicodedata
@@ -18,7 +18,7 @@ from .members import RollMember, differ, folded
 from .recipients import recipients
 from .remarks import FOOT, Line, find_remarks, says_total
 from .rows import Row
-from .standing import standing_warnings
+from .standing import address_warnings, column_warnings, width_warnings
 from .upload import Upload
 from .weights import MARKS, WeightColumn, is_doubtful, mark_of
 from .words import PASTED
@@ -62,8 +62,10 @@ class TableReader:
         for row in self._listing.rows:
             self._take(row)
         self._ask()
-        if not (self._chosen.eligible or "eligible" in self._places):
-            self._upload.warnings += standing_warnings(self._listing, self._upload.columns)
+        if not self._chosen.eligible:
+            self._upload.warnings += column_warnings(self._listing, self._upload.columns)
+        self._upload.warnings += width_warnings(self._listing)
+        self._upload.warnings += address_warnings(self._upload.members)
 
     def read_recipients(self) -> None:
         """Takes each address as a voter, however many a row has. Raises UnclearColumns."""

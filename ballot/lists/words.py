@@ -1,6 +1,9 @@
 """The words by which lists are read, in several languages, as regular expressions.
 
 The page reads lists with the same words: `make generate` writes them to `web/lists/words.mjs`.
+
+Add no more. They only suggest a reading, and a new word would change whom a released script enrols. What is not read is
+shown in the console's table, and named in the command's warnings.
 """
 
 # ruff: noqa: RUF001

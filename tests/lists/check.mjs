@@ -15,5 +15,22 @@ for (const { bytes, choices, needsAddresses = true } of JSON.parse(readFileSync(
     voter: voters.indexOf(voter),
   }));
   const values = [...(result.values?.values() ?? [])].map(({ key, count, givesVote }) => [key, count, givesVote]);
-  console.log(JSON.stringify({ uses: Object.values(uses), voters, rows, values, isClean, isSettled }));
+  /** The columns that have each use, or are asked about for it. */
+  const candidates = {};
+  for (const [number, use] of Object.entries(uses)) candidates[use] = [...(candidates[use] ?? []), Number(number)];
+  for (const { use, columns } of result.doubts) candidates[use] = columns.map(({ number }) => number);
+  const { columns, titles, hasFurtherColumns } = result.unused;
+  const unused = {
+    columns: Object.fromEntries(
+      columns.map(({ column, addresses, values }) => [
+        column.heading,
+        addresses || values.map(({ text, count }) => [text, count]),
+      ]),
+    ),
+    titles: titles.map(({ text }) => text),
+    hasFurtherColumns,
+  };
+  console.log(
+    JSON.stringify({ uses: Object.values(uses), candidates, voters, rows, values, unused, isClean, isSettled }),
+  );
 }

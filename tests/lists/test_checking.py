@@ -35,7 +35,7 @@ def test_every_row_has_one_outcome_and_all_voters_differ_for_the_nodes() -> None
 def test_a_clean_list_is_one_that_the_readers_take_alike_without_a_question() -> None:
     results = check_all(*((case.data, {}) for case in CASES.values()))
     clean = {name: result for name, result in zip(CASES, results, strict=True) if result["isClean"]}
-    assert len(clean) > 100
+    assert len(clean) > 90
     for name, result in clean.items():
         case = CASES[name]
         assert not case.asks, name
@@ -113,7 +113,7 @@ def test_a_column_about_payment_is_asked_about_and_one_about_a_newsletter_is_not
     asked, declined, chosen = check(text, {"columns": {3: "none"}}, {"columns": {3: "eligible"}})
     assert not asked["isSettled"]
     assert (declined["isSettled"], kinds(declined), kinds(chosen)) == (True, ["voter", "voter"], ["voter", "out"])
-    assert check(text.replace("Rent paid?", "Newsletter"))[0]["isClean"]
+    assert check(text.replace("Rent paid?", "Newsletter"))[0]["isSettled"]
 
 
 def test_a_recipient_who_is_typed_below_a_table_gets_a_vote() -> None:
@@ -156,7 +156,7 @@ def test_an_edit_of_the_text_keeps_a_tick_with_its_row_or_leads_back_to_the_tabl
 def test_a_tenant_with_a_vote_for_each_plot_is_named_with_the_plot() -> None:
     text = f"Plot,Name,Email\n12,Lorna Lowe,{A}\n13,Lorna Lowe,{A}\n14,Al Lowe,{A}\n15,Lorna Lowe,{B}"
     each = {"answers": {"sameName": True}}
-    results = check_all((text, each), (text.replace("13,", "12,"), each))
+    results = check_all((text, each), (text.replace("13,", "12,"), {"answers": {"repeated": True}}))
     assert [[voter["name"] for voter in result["voters"]] for result in results] == [
         ["Lorna Lowe (Plot 12)", "Lorna Lowe (Plot 13)", "Al Lowe", "Lorna Lowe"],
         ["Lorna Lowe (1)", "Lorna Lowe (2)", "Al Lowe", "Lorna Lowe"],
@@ -233,7 +233,7 @@ def test_a_long_list_has_no_voters_while_it_is_checked_and_loses_no_choice_made_
         show(list);"""
     checking = [True, True, 0]
     chosen = [False, True, 400]
-    assert run_in_page(script) == [checking, [False, False, 600], checking, chosen, chosen, True, [False, False, 0]]
+    assert run_in_page(script) == [checking, [False, True, 600], checking, chosen, chosen, True, [False, False, 0]]
 
 
 @pytest.mark.parametrize(("cell", "values"), [("2027/01/{}", 2), ("Jan {}, 2027", 2), ("receipt {}", 21)])
@@ -262,7 +262,9 @@ def test_an_earlier_result_changes_nothing_but_the_time() -> None:
     """) == [True]
 
 
-@pytest.mark.parametrize(("second", "cause"), [("Mia Lee", "sameAddress"), ("Max Lee", "sameName")])
+@pytest.mark.parametrize(
+    ("second", "cause"), [("Mia Lee", "sameAddress"), ("Lee Max", "sameName"), ("Max Lee", "repeated")]
+)
 def test_an_unticked_row_stays_out_when_the_row_that_it_repeated_is_unticked_too(second, cause):
     text = f"Name,Email\nMax Lee,{A}\n{second},{A}\nBo Holt,{B}"
     _, result = check(text, {"ticks": {cause: {"3": False}, "plain": {"2": False}}})

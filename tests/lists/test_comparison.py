@@ -243,11 +243,11 @@ PEOPLE = [
 ]
 TYPOS = [("x.example", "x"), ("@", "@@"), ("@x", "@ x"), (".example", ".example, other@x.example")]
 FAULTY_SCRIPT = """
+import { checkList } from "./web/lists/checking/check.mjs";
 import { compare } from "./web/lists/comparison.mjs";
-import { readRoll } from "./web/lists/roll.mjs";
 for (const [roll, text] of CASES) {
-  const { members, faulty } = readRoll(text);
-  console.log(JSON.stringify(compare(roll, members, false, faulty).gone.map(({ id }) => id)));
+  const { voters, faultyTexts } = checkList(text, {}, { groups: [], needsAddresses: true });
+  console.log(JSON.stringify(compare(roll, voters, false, faultyTexts).gone.map(({ id }) => id)));
 }"""
 
 

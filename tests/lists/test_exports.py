@@ -23,6 +23,12 @@ IS_STANDING = {
     ("City,State", "Austin,Texas", "Salem,Oregon"): False,
     ("Join minute", "17", "43"): False,
 }
+UNREMARKABLE = {
+    ("Status", "Current", "current"),
+    ("State", "NSW", "WA"),
+    ("City,State", "Austin,Texas", "Salem,Oregon"),
+}
+"""The reader warns of every other column, since its values differ."""
 NAMES = {
     f"Given name [Required],Surname [Required],Email [Required]\nIda,Ek,{A}\nJo,Ott,{B}": ["Ida Ek", "Jo Ott"],
     f"Email,Name (read only),Name\n{A},ida,Ida Ek\n{B},jo,Jo Ott": ["Ida Ek", "Jo Ott"],
@@ -47,9 +53,8 @@ def test_the_table_asks_about_a_status_and_the_reader_warns():
     for (column, is_standing), result in zip(IS_STANDING.items(), results, strict=True):
         data = with_column(*column).encode()
         upload = read_list(data, "", Chosen())
-        assert (result["isSettled"], len(upload.warnings), len(upload.members)) == (not is_standing, is_standing, 2), (
-            column
-        )
+        assert (result["isSettled"], result["isClean"], len(upload.members)) == (not is_standing, False, 2), column
+        assert len(upload.warnings) == (column not in UNREMARKABLE), column
         assert not read_list(data, "", Chosen(eligible="none")).warnings
 
 

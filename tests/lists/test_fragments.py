@@ -1,14 +1,12 @@
 """A part of a name, or a punctuation mark, is no voter. A member without an address is one."""
 
-import json
 from typing import Any
 
 import pytest
 
 from ballot.lists.columns import Chosen
 from ballot.lists.roll import read_roll
-from tests.support import node
-from tests.support.checked_lists import Result, kinds, labels
+from tests.support.checked_lists import Result, check_all, kinds, labels
 from tests.support.lists import A, B, C
 
 pytestmark = pytest.mark.slow
@@ -19,9 +17,7 @@ TWO_RECIPIENTS = f"Max Moor <{A}>, Oli Oak <{B}>"
 
 
 def check(text: str, choices: dict[str, Any], *, needs_addresses: bool = False) -> Result:
-    data = [{"bytes": text.encode().hex(), "choices": choices, "needsAddresses": needs_addresses}]
-    result: Result = node.run("tests/lists/check.mjs", data=json.dumps(data))[0]
-    return result
+    return check_all((text, choices), needs_addresses=needs_addresses)[0]
 
 
 def without_address(result: Result) -> list[str]:
@@ -62,18 +58,18 @@ def test_a_member_on_a_line_of_her_own_gets_a_code(name: str, choices: dict[str,
 
 
 @pytest.mark.parametrize(
-    ("text", "is_clean"),
+    "text",
     [
-        (f"Max Moor\n{A}\nOli Oak\n{B}", False),
-        (f"Hi Sue\n{TWO_RECIPIENTS}\nBob", False),
-        (f"1. Max Moor <{A}>\n2. Petra Novak\n3.", False),
-        (f"Name,Email\nMax Moor,{A}\nPetra Novak,", True),
-        ("Max Moor\nPetra Novak", True),
-        ("1. Max Moor\n2. Petra Novak\n3.\n4.", False),
+        f"Max Moor\n{A}\nOli Oak\n{B}",
+        f"Hi Sue\n{TWO_RECIPIENTS}\nBob",
+        f"1. Max Moor <{A}>\n2. Petra Novak\n3.",
+        f"Name,Email\nMax Moor,{A}\nPetra Novak,",
+        "Max Moor\nPetra Novak",
+        "1. Max Moor\n2. Petra Novak\n3.\n4.",
     ],
 )
-def test_the_table_opens_if_lines_without_headings_may_be_no_members(text: str, is_clean: bool) -> None:
-    assert check(text, {})["isClean"] == is_clean
+def test_the_table_opens_for_every_line_without_an_address(text: str) -> None:
+    assert not check(text, {})["isClean"]
 
 
 @pytest.mark.parametrize(

@@ -1,8 +1,7 @@
-"""One table of lists, read by the API, by the command and by the page."""
+"""One table of lists, read by the API and by the command."""
 
 import json
 import re
-from typing import Any
 
 import pytest
 
@@ -13,7 +12,7 @@ from ballot.lists.columns import Chosen
 from ballot.lists.roll import read_roll
 from ballot.lists.sheet import SheetError
 from scripts import list_words
-from tests.support import lists, node, pasted_lists, untidy_lists
+from tests.support import lists, pasted_lists, untidy_lists
 from tests.support.lists import ROLLS, A, B, command
 
 CASES = lists.CASES | untidy_lists.CASES | pasted_lists.CASES
@@ -55,19 +54,6 @@ def test_the_command_reads_it(name: str) -> None:
         assert done.exit_code == 1 and "nobody was added" in done.stderr
 
 
-@pytest.fixture(scope="module")
-def on_the_page() -> dict[str, Any]:
-    cases = [{"bytes": case.data.hex(), "chosen": case.chosen} for case in CASES.values()]
-    return dict(zip(CASES, node.run("tests/lists/read.mjs", data=json.dumps(cases)), strict=True))
-
-
-@every_case
-def test_the_page_reads_it(name: str, on_the_page: dict[str, Any]) -> None:
-    case, found = CASES[name], on_the_page[name]
-    assert (found["asks"], found["voters"], dict(found["refused"])) == (case.asks, case.voters, case.refused)
-    assert case.members in (None, found["members"])
-
-
 def test_the_page_has_the_current_words() -> None:
     assert list_words.MODULE.read_text("utf-8") == list_words.generated(), "run make generate"
 
@@ -76,7 +62,7 @@ def test_the_command_says_which_column_became_what() -> None:
     data = f"Name,E-mail,Boats,Shares\nA,{A},1,12\nB,{B},2,3".encode()
     assert "the column 'Boats' or 'Shares' has numbers" in command(data).stderr
     assert "there are: 1 (Name), 2 (E-mail), 3 (Boats), 4 (Shares)" in command(data, "--weight-column", "Votes").stderr
-    assert command(data, "--weight-column", "shares").stderr.splitlines() == [
+    assert command(data, "--weight-column", "shares", "--eligible-column", "none").stderr.splitlines() == [
         "column 1 (Name): the names",
         "column 2 (E-mail): the addresses",
         "column 3 (Boats): ignored",

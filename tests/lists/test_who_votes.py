@@ -1,4 +1,4 @@
-"""Lists that say who may vote, or have a member in several groups. API, command and page read them alike."""
+"""Lists that say who may vote, or have a member in several groups."""
 
 import json
 import os
@@ -14,7 +14,7 @@ from ballot.http.actions.roll_parsing import read_upload
 from ballot.lists.columns import Chosen
 from ballot.lists.comparison import RollEntry, compare
 from ballot.lists.roll import read_roll
-from tests.support import node
+from tests.support.checked_lists import check_all
 from tests.support.lists import A, B, C, command, workbook
 
 OPTIONS = {"ineligible": "--keep-ineligible", "per_group": "--per-group", "eligible": "--eligible-column"}
@@ -23,7 +23,7 @@ PETRA = ["Petra Sommer (1a)", BO, "Petra Sommer (3b)"]
 
 
 class Case(NamedTuple):
-    """The page `asks` this, and `chosen` answers it. A program that gives no answer gets the names in `unanswered`."""
+    """The command `asks` this, and `chosen` answers it. Without an answer, it takes the names in `unanswered`."""
 
     data: bytes
     asks: str
@@ -102,13 +102,20 @@ def test_the_command_names_the_option_and_goes_on(name: str) -> None:
     assert sorted(member.get("name") for member in json.loads(done.stdout)["members"]) == sorted(case.names)
 
 
-def test_the_page_asks() -> None:
-    lists = [{"bytes": case.data.hex(), "chosen": case.chosen} for case in CASES.values()]
-    for (name, case), found in zip(
-        CASES.items(), node.run("tests/lists/read.mjs", data=json.dumps(lists)), strict=True
-    ):
-        names = sorted(member.split("|")[1] for member in found["members"])
-        assert (found["asks"], names) == (case.asks, sorted(case.names)), name
+def test_the_page_shows_every_such_list_and_asks_wherever_it_differs_from_the_command() -> None:
+    results = check_all(*((case.data, {}) for case in CASES.values()))
+    for (name, case), result in zip(CASES.items(), results, strict=True):
+        assert not result["isClean"], name
+        names = sorted(voter["name"] for voter in result["voters"])
+        assert not result["isSettled"] or names == sorted(case.unanswered), name
+
+
+def test_the_page_gives_a_ballot_for_each_group_as_the_command_does() -> None:
+    cases = {name: case for name, case in CASES.items() if case.chosen == {"per_group": "all"}}
+    answers = {"answers": {"groups": True, "sameName": False}}
+    results = check_all(*((case.data, answers) for case in cases.values()))
+    for (name, case), result in zip(cases.items(), results, strict=True):
+        assert sorted(voter["name"] for voter in result["voters"]) == sorted(case.names), name
 
 
 def test_the_command_asks_at_a_terminal(tmp_path: Path) -> None:

@@ -61,8 +61,8 @@ def test_a_list_of_too_many_lines_is_refused_with_the_limit():
     with pytest.raises(Refused, match="more than 1100000 lines") as refused:
         read_upload("text/csv", f"{A}\n".encode() * 1_100_001)
     assert refused.value.refusal == "RollTooLarge"
-    code = """import { readRoll } from "./web/lists/roll.mjs";
-        console.log(JSON.stringify(readRoll("a\\n".repeat(1_100_001)).unclear.what))"""
+    code = """import { readGrid } from "./web/lists/checking/grid.mjs";
+        console.log(JSON.stringify(readGrid("a\\n".repeat(1_100_001), {}).doubt.what))"""
     assert node.evaluate(code) == ["size"]
 
 

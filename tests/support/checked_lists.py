@@ -8,9 +8,13 @@ from tests.support import node
 Result = dict[str, Any]
 
 
-def check_all(*lists_and_choices: tuple[str | bytes, dict[str, Any]]) -> list[Result]:
+def check_all(*lists_and_choices: tuple[str | bytes, dict[str, Any]], needs_addresses: bool = True) -> list[Result]:
     data = [
-        {"bytes": (content.encode() if isinstance(content, str) else content).hex(), "choices": choices}
+        {
+            "bytes": (content.encode() if isinstance(content, str) else content).hex(),
+            "choices": choices,
+            "needsAddresses": needs_addresses,
+        }
         for content, choices in lists_and_choices
     ]
     results = node.run("tests/lists/check.mjs", data=json.dumps(data))

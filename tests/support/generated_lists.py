@@ -45,7 +45,7 @@ HEADINGS = {
 }
 CAUSES = (
     *("sameName", "namesake", "unnamed", "sameNumber", "groups", "twoAddresses", "sameAddress", "repeated"),
-    *("namesakes", "noAddress", "badAddress", "remark"),
+    *("namesakes", "excerpt", "noAddress", "badAddress", "remark"),
 )
 MAX_ROWS = 30
 

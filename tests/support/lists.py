@@ -1,4 +1,4 @@
-"""Lists of voters as people have them, each with its right reading. Page, command and API must all agree with it."""
+"""Lists of voters as people have them, each with its right reading. Command and API must agree with it."""
 
 from dataclasses import dataclass, field
 from datetime import date

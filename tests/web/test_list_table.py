@@ -23,6 +23,14 @@ PASTE = """(field, text) => {
   return document.querySelector(".list-count").textContent;
 }"""
 
+HEADER_AND_CHAT = """To: Ann Lee <ann@team.example>, Marta Silva <marta.silva@team.example>
+Cc: Ann Lee <ann@team.example>
+Subject: New kit
+[03/01/2027, 18:05:30] Marta Silva: marta.silva@team.example
+[03/01/2027, 18:06:02] Joe: mine is joe@team.example, thanks!
+[03/01/2027, 18:07:45] Zed: ok, will do
+Baz barry.cole@team.example"""
+
 
 async def stored_voters(console: Console, election: str) -> list[dict]:
     return [voter async for voter in console.town.organiser.voters(unb64(election))]
@@ -75,6 +83,59 @@ async def test_the_allotments_need_one_upload_and_keep_their_answers_over_a_relo
     assert (voters["26"][1], voters["35"][1]) == ("cleo@plots.example", "leo@plots.example")
 
 
+async def test_an_unused_column_is_summed_up_and_can_then_decide_who_votes(console):
+    kinds = ["Full", "Full", "Associate", "Full", "Full", "Full"]
+    rows = [f"Member {row},m{row}@kinds.example,{kind},p{row}@kinds.example" for row, kind in enumerate(kinds)]
+    async with console.at(FORM) as sue:
+        page = sue.page
+        await page.fill("#roll", "\n".join(["Riverside Choir", "Name,Email,Membership type,Partner", *rows]))
+        await expect(page.locator("#list-unused dt")).to_have_text(["Row 1", "Membership type", "Partner"])
+        summaries = ["Riverside Choir", "5 \u00d7 Full, 1 \u00d7 Associate", "6 email addresses"]
+        await expect(page.locator("#list-unused dd")).to_have_text(summaries)
+        await look(page, "list-unused")
+        await page.set_viewport_size(SMALL["viewport"])
+        await look(page, "list-unused-phone")
+        await use_column(page, "Membership type", "eligible")
+        await answer(page, "values", "Full")
+        await says(page, "5 will get a vote")
+        await expect(page.locator("#list-unused dt")).to_have_text(["Row 1", "Partner"])
+
+
+async def test_a_coach_pastes_a_mail_header_and_a_chat_on_her_phone(console):
+    async with console.at(FORM) as sue:
+        page = sue.page
+        await page.set_viewport_size(SMALL["viewport"])
+        await page.fill("#text-0", "Shall we buy the new kit?")
+        await page.fill("#roll", HEADER_AND_CHAT)
+        await expect(row_in(page, "excerpt", "Joe: mine is")).to_contain_text("By email")
+        await expect(row_in(page, "badAddress", "Zed: ok, will do")).to_contain_text("Left out")
+        await look(page, "list-chat-phone")
+        await leave_table(page)
+        await press(page, "Review")
+        await press(page, "Send 4 invitations")
+        await page.wait_for_url("**/sent")
+        election = election_on(page)
+    addresses = {voter["email"] for voter in await stored_voters(console, election)}
+    assert addresses == {f"{name}@team.example" for name in ("ann", "marta.silva", "joe", "barry.cole")}
+
+
+async def test_the_addresses_stay_in_sight_beside_a_postal_address(console):
+    rows = [
+        "Parzelle;Nachname;Vorname;Straße;PLZ;Ort;E-Mail",
+        "1;Schneider-Obermaier;Hannelore;Friedrich-Ebert-Straße 112;04109;Leipzig-Connewitz;hannelore@garten.example",
+        "2;Yilmaz;Emre;Am Kanal 3;04109;Leipzig;",
+        "3;Vogt;Jens;Am Kanal 5;04109;Leipzig;jens@garten",
+    ]
+    async with console.at(FORM) as sue:
+        page = sue.page
+        await page.set_viewport_size({"width": 1280, "height": 800})
+        await page.fill("#roll", "\n".join(rows))
+        row = row_in(page, "all", "Hannelore")
+        address, outcome = [await row.locator(cell).bounding_box() for cell in (".use-email", ".outcome")]
+        assert address["x"] + address["width"] <= outcome["x"] + 1
+        await look(page, "list-wide")
+
+
 async def test_a_refusal_leads_back_to_the_table_and_opens_nothing(console: Console) -> None:
     async def add_a_rival_first(route: Route) -> None:
         path = route.request.url.partition("/api/")[2]
@@ -86,7 +147,7 @@ async def test_a_refusal_leads_back_to_the_table_and_opens_nothing(console: Cons
         await page.fill("#text-0", "Shall we race?")
         long_list = "Email,Note\n" + "".join(f"m{row}@rival.example,{'x' * 1000}\n" for row in range(1000))
         assert await page.locator("#roll").evaluate(PASTE, long_list) == "Checking your list…"
-        await says(page, "1,000 will get a vote")
+        await says(page, "Check your list", "1,000 will get a vote")
         await press(page, "Use another list")
         await page.fill("#roll", "To: ann@rival.example, bo@rival.example, ann@rival.example")
         await says(page, "2 will get a vote", "1 repeated entry adds no vote.")

@@ -10,20 +10,11 @@ import { isOneRecipient } from "./recipients.mjs";
  * @typedef {{titles: Row[], headings: string[], rows: Row[], hiddenColumns?: Set<number>}} Listing Without `headings` there are no `titles`.
  * @typedef {{number: number, heading: string, example: string, hidden: boolean}} Column `number` counts from 1. A `hidden`
  *   one gets a role only by choice.
- * @typedef {{email?: string, weight?: string, number?: string, name?: string, first_name?: string, group?: string,
- *   infix?: string, other_name?: string, unit?: string, decimal?: string, sheet?: string, encoding?: string, groups?: string[],
- *   eligible?: string, keep?: string, apart?: string, ineligible?: string, per_group?: string}} Chosen What a person has
- *   decided. A column is named by its number, or is NONE. `email` may be ALL: each address is a voter. `decimal` is "point" or "comma".
- *   `groups` are those that questions name: the column that has one of them has the groups. `keep` answers which lines
- *   are members, although they look like totals or notes. `apart` answers which are members of their own, although they
- *   look like an earlier one. `ineligible` answers which have a vote although the column `eligible` does not give them
- *   one, and `per_group` which get a ballot for each of their groups. Each is ALL that were asked about, NONE, or like "5,9".
+ * @typedef {{sheet?: string, encoding?: string}} Chosen What a person has decided about a file.
  */
 
-export const NONE = "none";
-export const ALL = "all";
 const MOST_TITLES = 20;
-const MOST_COLUMNS = 200;
+export const MOST_COLUMNS = 200;
 
 /** @param {Row} row */
 export const hasAt = ({ cells }) => cells.some((cell) => cell.includes("@"));
@@ -75,11 +66,8 @@ function isTable(rows) {
 
 /** `Ann Lee a@x.org` and `Ann Lee, a@x.org` become `Ann Lee <a@x.org>`. @param {Row[]} rows */
 function asRecipients(rows) {
-  const addressed = rows.filter(({ text }) => text.includes("@"));
-  const nameCount = count(addressed, ({ text }) => text.trim().split("@")[0].includes(" "));
-  const haveNames = nameCount > Math.max(1, addressed.length / 2);
   return rows.map((row) => {
-    const found = count(row.cells, Boolean) <= 3 && nameAndAddress(row.text, haveNames && /^\s*\p{Lu}/u.test(row.text));
+    const found = count(row.cells, Boolean) <= 3 && nameAndAddress(row.text);
     return found ? withCell(row, found.name ? `${found.name} <${found.address}>` : found.address) : row;
   });
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// Reads a column such as "Eligible to vote". `lists/eligibility.py` does the same.
+// Recognises a column such as "Eligible to vote", as `lists/eligibility.py` does.
 
 import { isNumber } from "./cells.mjs";
 import { means } from "./headings.mjs";
@@ -24,17 +24,4 @@ export function isEligibility(heading, cells) {
   if (values.some((cell) => means(cell, "ineligible"))) return true;
   const hasWeights = values.some((cell) => isNumber(cell) && !answerIn(cell));
   return values.some(answerIn) && !means(heading, "status") && !hasWeights;
-}
-
-/**
- * The cells that do not give a vote. Where the list marks only the exceptions, an empty cell gives one.
- * @param {string} heading @param {string[]} cells
- */
-export function doubtfulCells(heading, cells) {
-  const values = [...new Set(cells)];
-  if (means(heading, "ineligible")) return new Set(values.filter((cell) => cell && answerIn(cell) !== "no"));
-  const affirming = values.some((cell) => answerIn(cell) === "yes") ? "yes" : "cross"; // Beside a tick, a cross may mean no.
-  const denied = values.filter((cell) => answerIn(cell) === "no" || means(cell, "ineligible"));
-  const affirmed = values.filter((cell) => answerIn(cell) === affirming || means(cell, "eligible"));
-  return new Set(affirmed.length ? values.filter((cell) => !affirmed.includes(cell)) : denied);
 }

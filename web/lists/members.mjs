@@ -83,7 +83,3 @@ export class Register {
     }
   }
 }
-
-/** Whether two lines of the same member contradict each other. @param {Member} one @param {Member} other */
-export const differ = (one, other) =>
-  ["name", "email", "group"].some((what) => one[what] && other[what] && folded(one[what]) !== folded(other[what]));

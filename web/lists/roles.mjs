@@ -2,7 +2,7 @@
 // Finds the role of each column of a list of voters. Where two readings are possible, it asks.
 
 import { isError, isNumber, oneLine } from "./cells.mjs";
-import { addressPlaces, hasAt, NONE, namesAddresses, namesMembers } from "./columns.mjs";
+import { addressPlaces, hasAt, namesAddresses, namesMembers } from "./columns.mjs";
 import { HEADINGS, isEligibility } from "./eligibility.mjs";
 import { means } from "./headings.mjs";
 import { count, folded } from "./members.mjs";
@@ -26,26 +26,27 @@ const REMARK = new RegExp(ASIDES.name, "g");
 const DIGIT = /\p{Nd}/u;
 
 /**
- * Fills in `roles`: first those that were chosen, then those that are recognised. Throws Unclear.
- * @param {Roles} roles @param {Listing} listing @param {Column[]} columns @param {import("./columns.mjs").Chosen} chosen
+ * Fills in the `roles` that are recognised. Throws Unclear.
+ * @param {Roles} roles @param {Listing} listing @param {Column[]} columns
+ * @param {{groups: string[], skippedRoles: string[]}} options The column that has one of the `groups` has the groups.
  */
-export function assign(roles, listing, columns, chosen) {
+export function assign(roles, listing, columns, { groups, skippedRoles }) {
   const unused = () => columns.filter((one) => !Object.values(roles).includes(one));
   const free = () => unused().filter(({ hidden }) => !hidden);
   const guesses = {
-    email: () => emailColumn(listing, free(), Boolean(chosen.name || chosen.number)),
+    email: () => emailColumn(listing, free(), skippedRoles.includes("name") || skippedRoles.includes("number")),
     number: () => numberColumn(listing, free()),
     name: () => {
       if (listing.headings.length) return nameColumn(listing, free());
-      const names = wordsColumn(listing, free(), chosen.groups ?? []);
-      const last = names && !chosen.first_name && lastNames(listing, free(), names);
+      const names = wordsColumn(listing, free(), groups);
+      const last = names && !skippedRoles.includes("first_name") && lastNames(listing, free(), names);
       if (last) roles.first_name = names;
       return last || names;
     },
     first_name: () => roles.first_name ?? (roles.name && first(free(), "first_name", "first name", "calling name")),
     infix: () => roles.name && meaning(free(), "infix")[0],
     other_name: () => roles.name && [...meaning(free(), "name"), ...meaning(free(), "company")][0],
-    group: () => groupColumn(listing, free(), chosen.groups ?? []),
+    group: () => groupColumn(listing, free(), groups),
     eligible: () =>
       free()
         .filter(({ heading }) => HEADINGS.some((what) => means(heading, what)))
@@ -57,12 +58,8 @@ export function assign(roles, listing, columns, chosen) {
         free().filter((one) => !isPostal(one)),
       ),
   };
-  for (const role of /** @type {(keyof Roles)[]} */ (Object.keys(guesses))) {
-    if (columns.length && chosen[role] && chosen[role] !== NONE)
-      roles[role] = only(numbered(unused(), chosen[role]), role);
-  }
   for (const [role, guess] of /** @type {[keyof Roles, () => Column | undefined][]} */ (Object.entries(guesses))) {
-    if (chosen[role]) continue;
+    if (skippedRoles.includes(role)) continue;
     if (free().length) roles[role] = guess();
     if (!roles[role] && (role === "email" || role === "weight")) askIfHidden(listing, unused(), role);
   }
@@ -104,8 +101,6 @@ function meaning(columns, what) {
   return firstFilled(found.filter(({ heading }) => means(heading, what, { literally: true }))) ?? found;
 }
 
-/** @param {Column[]} columns @param {string} name */
-const numbered = (columns, name) => columns.filter(({ number }) => String(number) === name);
 /** @template T @param {T[][]} lists */
 const firstFilled = (...lists) => lists.find((list) => list.length);
 

@@ -24,8 +24,7 @@ const WORKBOOK = [0x50, 0x4b, 3, 4];
 const OLD_WORKBOOK = [0xd0, 0xcf, 0x11, 0xe0];
 const PDF = [0x25, 0x50, 0x44, 0x46];
 
-/** A list cannot be read until somebody chooses its `what`: the column for a role, "decimal", "sheet", "encoding", the lines to "keep" or to
- * keep "apart", another "file", or one of another "size". */
+/** A list cannot be read until somebody chooses its `what`: the column for a role, "sheet", "encoding", another "file", or one of another "size". */
 export class Unclear extends Error {
   name = "Unclear";
 

@@ -2,6 +2,7 @@
 // Finds the rows of a list of voters in a pasted text, a text file or a workbook.
 
 import { fit, hasAt, hasHeadings, hasMembers } from "./columns.mjs";
+import { isRunningText } from "./excerpts.mjs";
 import { count } from "./members.mjs";
 import { hasField, unwrapped } from "./recipients.mjs";
 import { decode, isWorkbook, textRows, Unclear, worksheets } from "./sheet.mjs";
@@ -9,7 +10,7 @@ import { decode, isWorkbook, textRows, Unclear, worksheets } from "./sheet.mjs";
 /**
  * @typedef {import("./columns.mjs").Chosen} Chosen
  * @typedef {import("./sheet.mjs").Worksheet} Worksheet
- * @typedef {Worksheet & {isFromMail?: boolean}} Sheet `isFromMail`: it began with a word such as "To:".
+ * @typedef {Worksheet & {hasNoColumns?: boolean}} Sheet `hasNoColumns`: it is a mail's header, or running text.
  * @typedef {string | Uint8Array | Map<string, Worksheet>} Source Pasted text, the bytes of a text file, or a workbook.
  */
 
@@ -40,11 +41,12 @@ export function sheetOf(reading, source, chosen) {
 /** @param {string} text @returns {Sheet} */
 function textSheet(text) {
   const rows = textRows(text, fit);
-  if (hasHeadings(rows)) return { rows };
+  if (hasHeadings(rows) && !isRunningText(rows)) return { rows };
   const { plain, fragments } = unwrapped(text);
   const plainRows = plain === text ? rows : textRows(plain, fit);
   for (const row of plainRows) if (fragments.has(row.line)) row.isFragment = true;
-  return { rows: plainRows, isFromMail: hasField(rows[0]?.text ?? "") };
+  const isFromMail = rows.some(({ text }, place) => hasField(text) && (!place || text.includes("@")));
+  return { rows: plainRows, hasNoColumns: isFromMail || isRunningText(plainRows) };
 }
 
 /**

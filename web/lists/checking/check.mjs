@@ -9,6 +9,7 @@ import { readGrid } from "./grid.mjs";
 import { valuesOf } from "./marks.mjs";
 import { CAUSES, decide } from "./outcomes.mjs";
 import { withoutPauses } from "./pauses.mjs";
+import { findUnused } from "./unused.mjs";
 import { isAnswered, propose } from "./uses.mjs";
 
 /**
@@ -21,14 +22,12 @@ import { isAnswered, propose } from "./uses.mjs";
  * @import { Proposal, Use, Uses } from "./uses.mjs"
  * @typedef {Layout & Answers & {columns?: Uses, decimal?: string, values?: Record<string, boolean>}} Choices `values`:
  *   which of those under "May vote" give a vote.
- * @typedef {{source: Source | Unclear, keys: string[], grid: Grid, proposal: Proposal, reader: EntryReader}} Stages
+ * @typedef {{source: Source | Unclear, keys: string[], grid: Grid, proposal: Proposal, reader: EntryReader, unused: ReturnType<typeof findUnused>}} Stages
  * @typedef {ReturnType<typeof checkList>} CheckedList
  */
 
-/** A list with no other problems than these is clean. @type {Cause[]} */
-const HARMLESS = ["sameAddress", "repeated", "namesakes"];
 /** A row that is left out for these may still name a voter of the roll. @type {Cause[]} */
-const UNREAD = ["faulty", "badAddress", "remark"];
+const UNREAD = ["faulty", "badAddress", "excerpt", "remark"];
 
 /** Checks a list at once. @param {Parameters<typeof checkInSteps>} inputs */
 export const checkList = (...inputs) => withoutPauses(checkInSteps(...inputs));
@@ -42,7 +41,7 @@ export const checkList = (...inputs) => withoutPauses(checkInSteps(...inputs));
  */
 export function* checkInSteps(source, choices, setting, earlier) {
   const stages = yield* stagesOf(source, choices, setting, earlier);
-  const { grid, proposal, reader } = stages;
+  const { grid, proposal, reader, unused } = stages;
   const { entries, sharing, uses, places, doubtfulWeight, postalColumns } = reader;
   /** @param {Use} use */
   const columnFor = (use) => grid.columns.find(({ number }) => uses[number] === use);
@@ -63,13 +62,12 @@ export function* checkInSteps(source, choices, setting, earlier) {
   const hasOpenQuestion = openQuestions.some(Boolean);
   const hasTooManyWeights = counts.classes > MOST_WEIGHTS;
   const isSettled = !hasOpenQuestion && !counts.undecided && !hasTooManyWeights;
+  // Only a list in which nothing is unused or doubtful may skip the table.
   const isClean =
     isSettled &&
-    !proposal.isGuessed &&
-    !mayHideVoters(grid, places.email) &&
-    (hasHeadings || !mayHaveFragments(voters)) &&
-    !["weight", "group", "eligible"].some((use) => use in places) &&
-    problems.every(({ cause }) => HARMLESS.includes(cause));
+    isPlainTable(stages) &&
+    voters.every(({ email }) => email) &&
+    problems.every(({ cause }) => cause === "repeated");
   return {
     stages,
     grid,
@@ -78,6 +76,7 @@ export function* checkInSteps(source, choices, setting, earlier) {
     doubts,
     doubtfulWeight,
     postalColumns,
+    unused,
     markColumn,
     values,
     outcomes,
@@ -94,23 +93,14 @@ export function* checkInSteps(source, choices, setting, earlier) {
 }
 
 /**
- * Tells whether only some voters have an address, or only some names a letter. In typed text, the others may be greetings,
- * names that belong to the next line, or the numbers of empty lines.
- * @param {{email?: string | null, name?: string | null}[]} voters
+ * Tells whether all of a list is used, for no more than names, numbers and addresses. An unknown heading above the
+ * addresses could be a member whose own is mistyped.
+ * @param {Stages} stages
  */
-function mayHaveFragments(voters) {
-  const kinds = voters.map(({ email, name }) => (email ? "address" : /\p{L}/u.test(name ?? "") ? "name" : "number"));
-  return new Set(kinds).size > 1;
-}
-
-/**
- * Tells whether the headings, or a row above them, could be members whose addresses are missing or mistyped.
- * @param {Grid} grid @param {number | undefined} emailPlace
- */
-function mayHideVoters({ headingLine, listing: { headings, titles } }, emailPlace) {
-  if (!headingLine) return false;
-  const isKnown = emailPlace === undefined || namesAddresses(headings[emailPlace] ?? "");
-  return !isKnown || titles.some(({ cells }) => cells.filter(Boolean).length > 1);
+function isPlainTable({ grid, proposal, reader, unused }) {
+  const hasUnused = unused.columns.length > 0 || unused.titles.length > 0 || unused.hasFurtherColumns;
+  const areHeadingsSure = !grid.headingLine || namesAddresses(grid.listing.headings[reader.places.email ?? -1] ?? "");
+  return !hasUnused && areHeadingsSure && !proposal.isGuessed && !reader.needsDetails;
 }
 
 /** @param {Layout} layout */
@@ -132,7 +122,9 @@ function* stagesOf(source, choices, setting, earlier) {
   yield;
   const reader =
     reusable(2)?.reader ?? (yield* new EntryReader(grid, proposal, choices, setting).read(earlier?.reader));
-  return { source, keys, grid, proposal, reader };
+  yield;
+  const unused = reusable(2)?.unused ?? findUnused(grid, reader.uses);
+  return { source, keys, grid, proposal, reader, unused };
 }
 
 /** Returns the cells under "May vote", without those of totals and hidden rows that stay out. @param {EntryReader["entries"]} entries @param {Choices} choices */

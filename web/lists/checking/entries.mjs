@@ -14,6 +14,7 @@ import {
   unescaped,
 } from "../cells.mjs";
 import { hasAt, namesAddresses } from "../columns.mjs";
+import { excerptOf } from "../excerpts.mjs";
 import { means } from "../headings.mjs";
 import { nameKey, unpadded } from "../likeness.mjs";
 import { count, folded, LONGEST_GROUP, LONGEST_NAME, LONGEST_NUMBER } from "../members.mjs";
@@ -52,9 +53,10 @@ import { sharingEntries } from "./repeats.mjs";
  * @property {boolean} hasUnit Its share is a flat or a plot that the list names.
  * @property {string} rest All cells but name, number and address.
  * @property {boolean} isRemark It looks like a total, a note or a vacant place.
- * @property {boolean} mayBeVacant Its name is a word for a vacant place, as the surname "Frei" is.
  * @property {string} fault Why it cannot be read, or "".
- * @property {"" | "noAddress" | "badAddress"} lack What is the matter with its address.
+ * @property {"" | "noAddress" | "badAddress" | "excerpt"} lack What is the matter with its address.
+ * @property {string} [context] The text out of which the address was taken.
+ * @property {boolean} [isUnsure] That text may be a typo, or a row whose cells are out of place.
  */
 
 /**
@@ -95,6 +97,8 @@ export class EntryReader {
     const usedColumns = grid.columns.filter(({ number }) => this.uses[number] !== "none");
     /** @type {Partial<Record<Use, number>>} */
     this.places = Object.fromEntries(usedColumns.map(({ number }) => [this.uses[number], number - 1]));
+    /** An address alone does not say enough about a voter. */
+    this.needsDetails = ["weight", "group", "eligible"].some((use) => use in this.places);
     this.neededPlaces = usedColumns.filter(({ number }) => this.uses[number] !== "eligible").map(placeOf);
     this.restPlaces = grid.columns.filter(({ number }) => !isIdentifying(this.uses[number])).map(placeOf);
     this.nameParts = nameParts(
@@ -136,7 +140,7 @@ export class EntryReader {
     const suspectRows = rows.every(hasAt) ? rows.slice(-FOOT - 1) : rows;
     this.remarks = findRemarks(yield* mapWithPauses(grid.isRecipients ? [] : suspectRows, (row) => this.#line(row)));
     this.#keepsPostal = JSON.stringify(earlier?.postalLines) === JSON.stringify(this.postalLines);
-    for (const entry of earlier?.entries ?? []) this.#earlierEntries[entry.row.line] = entry;
+    for (const entry of earlier?.entries ?? []) if (!entry.context) this.#earlierEntries[entry.row.line] = entry;
     this.entries = (yield* mapWithPauses(grid.rows, (row) => this.#entriesOf(row))).flat();
     this.#earlierEntries = [];
     this.sharing = yield* sharingEntries(this.entries);
@@ -198,7 +202,7 @@ export class EntryReader {
     for (const cell of this.#addresses(row)) {
       for (const part of groups) {
         const id = entries.length ? `${row.line}.${entries.length}` : `${row.line}`;
-        entries.push(this.#entry(id, row, cell, part));
+        entries.push(this.#withExcerpt(this.#entry(id, row, cell, part)));
       }
     }
     return entries;
@@ -206,8 +210,7 @@ export class EntryReader {
 
   /** Returns the address, with any name, if only that was typed below a table that asks for no more. @param {Row} row */
   #loneRecipient({ cells }) {
-    const needsMore = ["weight", "group", "eligible"].some((use) => use in this.places);
-    if (cells.length !== 1 || !this.places.email || needsMore) return "";
+    if (cells.length !== 1 || !this.places.email || this.needsDetails) return "";
     if (isAddress(cells[0])) return cells[0];
     const recipient = nameAndAddress(cells[0]);
     return recipient ? `${recipient.name} <${recipient.address}>` : "";
@@ -257,9 +260,29 @@ export class EntryReader {
       hasUnit: this.unitPlace >= 0 && Boolean(row.cells[this.unitPlace]),
       rest: this.restPlaces.map((place) => row.cells[place] ?? "").join("|"),
       isRemark: this.#isRemark(row, name),
-      mayBeVacant: VACANT.test(name),
       fault: this.#fault(row, details),
       lack: (!email && lack) || "",
+    };
+  }
+
+  /** Gives an entry that would be left out the only valid address among its words. @param {Entry} entry @returns {Entry} */
+  #withExcerpt(entry) {
+    const isScrambled = entry.fault === "cells" && !this.needsDetails;
+    if (!("email" in this.places) || (entry.lack !== "badAddress" && !isScrambled)) return entry;
+    const context = !isScrambled && (entry.written.includes("@") || entry.name) ? entry.written : entry.row.text.trim();
+    const excerpt = excerptOf(context);
+    if (!excerpt) return entry;
+    const name = (!isScrambled && entry.name) || oneLine(excerpt.name).normalize();
+    return {
+      ...entry,
+      ...(isScrambled && { fault: "", number: "", numberKey: "", postal: [] }),
+      name,
+      nameKey: name && nameKey(name),
+      email: normalAddress(excerpt.address),
+      written: excerpt.address,
+      lack: "excerpt",
+      context,
+      isUnsure: excerpt.mayBeTypo || !this.grid.isRecipients,
     };
   }
 

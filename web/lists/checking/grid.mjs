@@ -3,6 +3,7 @@
 
 import { bare, isAddress, nameBeside } from "../cells.mjs";
 import { columnsOf, divide, hasHeadings, namesAddresses } from "../columns.mjs";
+import { addressesIn } from "../excerpts.mjs";
 import { isAscii } from "../members.mjs";
 import { areRecipients, recipients } from "../recipients.mjs";
 import { Unclear } from "../sheet.mjs";
@@ -38,6 +39,7 @@ import { sheetOf } from "../source.mjs";
 const MAX_TOP_ROWS = 20;
 /** As in "Berg, Ada" or "van Dam, Els". With several words on both sides, the comma may stand between two people. */
 const SURNAME_FIRST = /^(?:[^\s,;@]+ ?,[^,;@]+|[^,;@]+, *[^\s,;@]+)$/;
+const UP_TO_ADDRESS = /[^@]*@\S*(?:[^@]*$)?/g;
 
 /** @param {Source | Unclear} source @param {Layout} layout @returns {Grid} */
 export function readGrid(source, layout) {
@@ -60,9 +62,9 @@ const hasSpecialAddress = ({ cells }) => cells.some((cell) => isAddress(cell) &&
 function gridOf(sheet, { headingLine, isEveryAddress }) {
   const visibleRows = sheet.rows.filter(({ isHidden }) => !isHidden);
   const topRows = visibleRows.slice(0, MAX_TOP_ROWS);
-  const isFromMail = () =>
-    sheet.isFromMail || (!hasHeadings(visibleRows) && areRecipients(visibleRows.map(({ text }) => text)));
-  if (isEveryAddress || (headingLine === undefined && isFromMail()))
+  const hasNoColumns = () =>
+    sheet.hasNoColumns || (!hasHeadings(visibleRows) && areRecipients(visibleRows.map(({ text }) => text)));
+  if (isEveryAddress || (headingLine === undefined && hasNoColumns()))
     return { ...recipientGrid(rowForEach(visibleRows)), topRows };
   const listing = listingOf(visibleRows, sheet.hiddenColumns, headingLine);
   const hiddenRows = sheet.rows.filter(({ isHidden }) => isHidden);
@@ -99,16 +101,33 @@ function rowForEach(rows) {
 
 /** Divides a line into recipients. Without an address, only a whole line names a member. @param {Row} row @param {boolean} isHeadings */
 function piecesOf({ text: line, isFragment }, isHeadings) {
-  const pieces = SURNAME_FIRST.test(line.trim()) ? [line] : recipients(line);
+  // Such as the subject of a mail, or a message in a chat.
+  if (line.includes(": ") && !line.includes("@")) return [{ text: line, isFragment: true }];
+  const pieces = SURNAME_FIRST.test(line.trim()) ? [line] : recipientsIn(line);
   const isWholeLine = pieces.length === 1 && !isFragment && !isHeadings;
   return pieces.map((text) => ({ text, isFragment: !isWholeLine && !text.includes("@") }));
+}
+
+/** Divides a line at its recipients, but not at the commas of a sentence with one address. @param {string} line */
+function recipientsIn(line) {
+  const pieces = recipients(line);
+  const addressed = pieces.filter((piece) => piece.includes("@"));
+  const hasOneAddress = addressed.length === 1 && addressesIn(line).length === 1;
+  const isSentence = !line.includes("<") || line.includes(": ");
+  if (pieces.length > 1 && hasOneAddress && isSentence) return [line];
+  return pieces.flatMap(
+    (piece) => (!isAddress(piece) && addressesIn(piece).length > 1 && piece.match(UP_TO_ADDRESS)) || piece,
+  );
 }
 
 /** Parts each recipient into a name and an address. Without any name there is one column. @param {Row[]} recipientRows */
 function recipientGrid(recipientRows) {
   const pairs = recipientRows.map(({ cells, text }) => {
     const cell = cells[0] ?? text.trim();
-    return cell.includes("@") ? [nameBeside(cell), bare(cell)] : [cell, ""];
+    if (!cell.includes("@")) return [cell, ""];
+    const name = nameBeside(cell);
+    // A colon shows that the words before the address are more than a name.
+    return name.includes(": ") ? ["", `${name} ${bare(cell)}`] : [name, bare(cell)];
   });
   const hasNames = pairs.some(([name]) => name);
   const rows = recipientRows.map(({ line, text, isFragment }, place) => ({

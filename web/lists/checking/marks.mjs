@@ -25,16 +25,20 @@ export const NOT_IN_GOOD_STANDING = new RegExp(STANDING.lapsed, "iu");
 /** @param {string} cell */
 export const valueKey = (cell) => (DATE.test(cell) ? ANY_DATE : folded(cell));
 
+/** @param {Map<string, Value>} values @param {string} cell */
+export const valueFor = (values, cell) => values.get(valueKey(cell)) ?? values.get(folded(cell));
+
 /**
- * Counts the values, and lists the most frequent first.
+ * Counts the values, and lists the most frequent first. Where everybody has a date, it matters which.
  * @param {string} heading @param {string[]} cells @param {Record<string, boolean>} chosen By the key.
  * @returns {Map<string, Value>}
  */
 export function valuesOf(heading, cells, chosen) {
   /** @type {Map<string, Value>} */
   const values = new Map();
+  const keyOf = cells.every((cell) => DATE.test(cell)) ? folded : valueKey;
   for (const cell of cells) {
-    const key = valueKey(cell);
+    const key = keyOf(cell);
     const value = values.get(key) ?? { key, text: cell, count: 0, givesVote: undefined };
     value.count += 1;
     values.set(key, value);

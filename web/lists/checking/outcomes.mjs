@@ -6,7 +6,7 @@ import { nameKey } from "../likeness.mjs";
 import { LONGEST_NAME } from "../members.mjs";
 import { normalWeight, sumOf } from "../weights.mjs";
 import { labelWithGroup, tellApart } from "./labels.mjs";
-import { valueKey } from "./marks.mjs";
+import { valueFor } from "./marks.mjs";
 import { mapWithPauses } from "./pauses.mjs";
 import { EarlierVoters } from "./repeats.mjs";
 
@@ -56,6 +56,8 @@ export const CAUSES = {
   repeated: /** @type {Answer} */ ("once"),
   /** The same name at another address. */
   namesakes: true,
+  /** Its address was taken out of a longer text. */
+  excerpt: true,
   noAddress: true,
   badAddress: false,
   /** It cannot be read, and so can get no vote. */
@@ -139,11 +141,11 @@ class Decider {
     const outcome = { entry, kind: "out", cause: "plain" };
     if (entry.row.isHidden && !this.#passes(outcome, "hidden")) return outcome;
     if (entry.isRemark && !this.#passes(outcome, "remark")) return outcome;
-    const isMarked = this.values?.get(valueKey(entry.mark))?.givesVote;
+    const isMarked = this.values ? valueFor(this.values, entry.mark)?.givesVote : undefined;
     if (this.values && !isMarked && !this.#passes(outcome, "values", isMarked)) return outcome;
     if (entry.fault) return this.#note(outcome, "faulty");
     // A row whose address was typed stays among the others that lacked one.
-    if (entry.lack && !this.#passes(outcome, entry.lack, entry.email ? true : undefined)) return outcome;
+    if (entry.lack && !this.#passes(outcome, entry.lack, entry === listed ? undefined : true)) return outcome;
     if (!canVote(entry)) return outcome;
     if (this.#tick("plain", entry) === false) return this.#note(outcome, "plain");
     if (mayRepeat) this.#compare(outcome);
@@ -265,8 +267,8 @@ export function readCorrection(typed) {
 }
 
 /** Returns what holds for a row until the organiser answers. She must, if it may name a member. @param {Cause} cause @param {Entry} entry */
-function defaultAnswer(cause, { name, email, written, mayBeVacant }) {
+function defaultAnswer(cause, { name, email, written, isUnsure }) {
   const hasWordsForAddress = cause === "badAddress" && name && written && !written.includes("@");
-  const mayBeSurname = cause === "remark" && mayBeVacant && email;
-  return hasWordsForAddress || mayBeSurname ? undefined : CAUSES[cause];
+  const isDoubtful = (cause === "remark" && email) || (cause === "excerpt" && isUnsure);
+  return hasWordsForAddress || isDoubtful ? undefined : CAUSES[cause];
 }

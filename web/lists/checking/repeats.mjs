@@ -94,10 +94,16 @@ export class EarlierVoters {
       if (first.email || second.email) return "namesakes";
     }
     if (areDifferent(first.group, second.group) && (shareNumber || !areNumbered)) return "groups";
-    if (shareName) return shareAddress ? "sameName" : "namesake";
+    if (shareName && !shareAddress) return "namesake";
+    if (shareName && !isExactRepeat(first, second)) return "sameName";
     return folded(first.rest) === folded(second.rest) ? "repeated" : "unnamed";
   }
 }
+
+/** With weights, an equal row may be a further share. @param {Entry} first @param {Entry} second */
+const isExactRepeat = (first, second) =>
+  !second.share &&
+  /** @type {const} */ (["name", "number", "rest"]).every((part) => folded(first[part]) === folded(second[part]));
 
 /** @param {Entry} entry */
 const detailsOf = ({ row, numberKey, nameKey, email }) =>

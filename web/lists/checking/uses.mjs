@@ -1,16 +1,17 @@
 // @ts-check
 // What each column is used for: the proposals of the reader and of the table, and above them the organiser's choices.
 
-import { hasAt, NONE } from "../columns.mjs";
+import { hasAt } from "../columns.mjs";
 import { means } from "../headings.mjs";
 import { count } from "../members.mjs";
 import { assign, postalColumns } from "../roles.mjs";
 import { Unclear } from "../sheet.mjs";
 import { STANDING } from "../words.mjs";
 import { NOT_IN_GOOD_STANDING, valueKey } from "./marks.mjs";
+import { MAX_VALUES } from "./unused.mjs";
 
 /**
- * @import { Chosen, Column } from "../columns.mjs"
+ * @import { Column } from "../columns.mjs"
  * @import { Roles } from "../roles.mjs"
  * @import { Grid } from "./grid.mjs"
  * @typedef {typeof USES[number]} Use
@@ -37,7 +38,6 @@ const ROLES_WITH_CONTENT = /** @type {const} */ (["name", "first_name", "infix",
 const SAMPLE_ROWS = 1000;
 const PAID = new RegExp(STANDING.paid, "iu");
 const LONGEST_ABBREVIATION = 3;
-const MAX_STATES = 12;
 
 /** @param {string} role */
 const useOf = (role) => USE_OF_ROLE[role] ?? /** @type {Use} */ (role);
@@ -83,8 +83,8 @@ const recipientRoles = ({ columns }) => ({ roles: { email: columns.at(-1), name:
 /** Asks the reader again after each of its doubts, so that all of them are known at once. @param {Grid} grid @param {string[]} groups */
 function readerRoles(grid, groups) {
   const columns = usableColumns(grid);
-  /** @type {Chosen} */
-  const chosen = { groups };
+  /** @type {string[]} */
+  const skippedRoles = [];
   /** @type {ColumnDoubt[]} */
   const doubts = [];
   for (;;) {
@@ -93,12 +93,12 @@ function readerRoles(grid, groups) {
     try {
       // A column that may have the addresses or the numbers is nothing else meanwhile.
       const freeColumns = columns.filter((column) => !doubts.some((doubt) => doubt.columns.includes(column)));
-      assign(roles, grid.listing, freeColumns, chosen);
+      assign(roles, grid.listing, freeColumns, { groups, skippedRoles });
       return { roles, doubts };
     } catch (error) {
       if (!(error instanceof Unclear)) throw error;
       doubts.push({ use: useOf(error.what), why: error.why, columns: error.among });
-      Object.assign(chosen, { [error.what]: NONE });
+      skippedRoles.push(error.what);
     }
   }
 }
@@ -142,7 +142,7 @@ function standingColumns(grid, columns, hasPostalAddress) {
     if (!hasHeading && !isState && !cells.some(isAboutStanding)) return false;
     // A sorted list has those who have not paid at its end, and receipts or amounts may all differ.
     const states = new Set(cellsIn(sampleOf(grid, Infinity)).map(valueKey));
-    return states.size > 1 && (states.size <= MAX_STATES || (hasHeading && states.has("")));
+    return states.size > 1 && (states.size <= MAX_VALUES || (hasHeading && states.has("")));
   });
 }
 

@@ -101,7 +101,7 @@ export class Trial extends Component {
     const setting = { groups: [], needsAddresses: true };
     const { outcomes } = checkList(this.form.values.colleagues, { isEveryAddress: true }, setting);
     // No table is shown here, so every entry needs an address, and each address gets one vote.
-    const emails = [...new Set(outcomes.map(({ entry }) => entry.email))];
+    const emails = [...new Set(outcomes.map(({ entry }) => (entry.lack ? "" : entry.email)))];
     if (!emails.length || emails.includes("")) return this.form.refuse("colleagues", t("try.copy.bad"));
     if (emails.length > MOST_COLLEAGUES) return this.form.refuse("colleagues", t("try.copy.many"));
     return this.work.try(() => this.#open(questions, emails));

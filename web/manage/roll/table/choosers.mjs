@@ -9,10 +9,15 @@ import { html, nothing } from "../../../ui/page.mjs";
 import { columnName } from "./words.mjs";
 
 /**
+ * @import { CheckedList } from "../../../lists/checking/check.mjs"
  * @import { Use } from "../../../lists/checking/uses.mjs"
  * @import { Column } from "../../../lists/columns.mjs"
  * @import { UnsentList } from "../unsent-list.mjs"
  */
+
+/** Returns the column that stays in sight in a wide table: one that is asked about, or else the addresses. @param {CheckedList} result */
+export const pinnedColumn = ({ doubts, grid, uses }) =>
+  doubts.find(({ isOpen }) => isOpen)?.columns[0] ?? grid.columns.find(({ number }) => uses[number] === "email");
 
 /** @param {UnsentList} list */
 export const tableHead = (list) => html`<thead><tr>
@@ -36,7 +41,7 @@ function chooser(list, column) {
   };
   /** @param {{target: {value: Use}}} event */
   const onChange = ({ target }) => list.chooseUses([[number, target.value]]);
-  return html`<th scope="col" abbr=${name}>
+  return html`<th scope="col" abbr=${name} class=${column === pinnedColumn(list.result) ? "pinned" : ""}>
     <span class="chooser use-${uses[number]} ${look || ""}">
       <select id="column-${number}" aria-label=${t("list.use", { name })} @change=${onChange}>${USES.map(option)}</select>${icon("down")}
     </span>

@@ -8,7 +8,8 @@ import { linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { tick } from "./bands.mjs";
-import { columnName, rowCount } from "./words.mjs";
+import { pinnedColumn } from "./choosers.mjs";
+import { columnName, rowCount, shortened } from "./words.mjs";
 
 /**
  * @import { Entry } from "../../../lists/checking/entries.mjs"
@@ -19,7 +20,6 @@ import { columnName, rowCount } from "./words.mjs";
  */
 
 const PAGE = 100;
-const MAX_CELL_LENGTH = 100;
 const ADDRESS_FIELD = "list-address";
 /** The columns that show why a row stands under a cause. @type {Partial<Record<Part, Use[]>>} */
 const MARKED = {
@@ -31,6 +31,7 @@ const MARKED = {
   groups: ["group"],
   twoAddresses: ["email"],
   sameAddress: ["email"],
+  excerpt: ["email"],
   badAddress: ["email"],
   remark: ["name"],
 };
@@ -89,9 +90,10 @@ export class Rows {
   #row(part, outcome, isSample) {
     const { entry, kind } = outcome;
     const { columns } = this.list.result.grid;
-    const cells = entry.row.isFaulty
-      ? html`<td colspan=${columns.length}>${asWritten(shortened(entry.row.text))}</td>`
-      : columns.map((column) => this.#cell(part, outcome, column));
+    const cells =
+      entry.row.isFaulty && !entry.context
+        ? html`<td colspan=${columns.length}>${asWritten(shortened(entry.row.text))}</td>`
+        : columns.map((column) => this.#cell(part, outcome, column));
     const status = this.#status(outcome);
     const onChange = (/** @type {boolean} */ isTicked) => this.list.tick(outcome, isTicked);
     const label = t("list.tick", {
@@ -117,7 +119,10 @@ export class Rows {
     const isMarked = part === "remark" && cells.some(saysTotal) ? saysTotal(cell) : MARKED[part]?.includes(use);
     const content = text && (isMarked ? html`<mark>${asWritten(text)}</mark>` : asWritten(text));
     const mayType = use === "email" && entry.lack && !entry.fault && part !== "remark" && !entry.isRemark;
-    return html`<td class="use-${use} ${text || mayType ? "" : "blank"}">${mayType ? this.#address(part, entry, content) : content}</td>`;
+    const context =
+      use === "email" && entry.context && html`<p class="context">${asWritten(shortened(entry.context))}</p>`;
+    const pinned = number === pinnedColumn(this.list.result)?.number ? "pinned" : "";
+    return html`<td class="use-${use} ${pinned} ${text || mayType ? "" : "blank"}">${mayType ? this.#address(part, entry, content) : content}${context || nothing}</td>`;
   }
 
   /** Draws an address that was missing or wrong, with the link or the field that changes it. @param {Part} part @param {Entry} entry @param {unknown} content */
@@ -196,6 +201,3 @@ export class Rows {
     return facts.length ? html`<p class="stored">${asWritten(facts.join(" · "))}</p>` : nothing;
   }
 }
-
-/** @param {string} text */
-const shortened = (text) => (text.length > MAX_CELL_LENGTH ? `${text.slice(0, MAX_CELL_LENGTH)}…` : text);

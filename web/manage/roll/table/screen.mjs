@@ -12,6 +12,7 @@ import { decimalBand, doubtBand, problemBand, valuesBand } from "./bands.mjs";
 import { tableHead } from "./choosers.mjs";
 import { layoutFields, layoutSentence } from "./layout.mjs";
 import { Rows } from "./rows.mjs";
+import { unusedBand } from "./unused.mjs";
 import { countSentence, leftOutSentences, openSentence, sentences, votersSentences } from "./words.mjs";
 
 /**
@@ -68,7 +69,7 @@ export class ListTable {
     });
     return html`<div class="list-table" role="region" aria-label=${t("list.table")} tabindex="0"
       aria-busy=${list.isChecking ? "true" : nothing}><table>
-      ${tableHead(list)}
+      ${tableHead(list)} ${unusedBand(list.result)}
       <tbody id="list-all">${this.#searchField()}${rows.view("all", this.#matches(), FIRST_ROWS)}</tbody>
       ${doubts.map((doubt, place) => doubtBand(list, doubt, place))} ${decimalBand(list)} ${valuesBand(list)} ${bands}
     </table></div>`;

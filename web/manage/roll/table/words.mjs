@@ -10,6 +10,11 @@ import { t } from "../../../ui/i18n.mjs";
  * @import { Column } from "../../../lists/columns.mjs"
  */
 
+const MAX_CELL_LENGTH = 100;
+
+/** @param {string} text */
+export const shortened = (text) => (text.length > MAX_CELL_LENGTH ? `${text.slice(0, MAX_CELL_LENGTH)}…` : text);
+
 /** @param {Column} column */
 export const columnName = ({ number, heading }) => heading || t("list.column", { number });
 
