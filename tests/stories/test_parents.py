@@ -15,6 +15,7 @@ from tests.support.lists import workbook
 from tests.support.pages.chair import look
 from tests.support.pages.german import de
 from tests.support.waiting import until
+from tests.web.list_table import leave_table
 from tests.web.shots import profile
 
 pytestmark = [pytest.mark.cluster, pytest.mark.extended]
@@ -99,7 +100,7 @@ class Association:
 
     async def the_secretary_adds_the_list_and_the_budget_and_opens(self, page):
         await page.get_by_label(de("voters.file")).set_input_files(self.excel_list(MEMBERS))
-        await page.locator("main .card button.main").click()
+        await leave_table(page)
         await says(page, de("voters.sent", count=len(MEMBERS)))
         async with page.expect_response(lambda response: response.request.method == "PATCH"):
             await page.get_by_label(de("paper.allow")).check()
@@ -221,6 +222,7 @@ class Association:
         await self.go(page, "voters")
         await press(page, de("voters.upload"))
         await page.get_by_label(de("voters.file")).set_input_files(self.excel_list([*staying, moved, *new]))
+        await leave_table(page)
         await says(page, de("compare.new", count=2), de("compare.changed", count=1), de("compare.gone", count=3))
         await press(page, de("compare.replace"))
         await confirm(page, de("compare.replace"))

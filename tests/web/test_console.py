@@ -183,7 +183,7 @@ async def test_a_roll_above_8_mib_goes_in_pieces_and_goes_on_after_a_lost_networ
         await sue.page.route("**/roll/changes", only_the_first)
         await sue.page.set_input_files("input[type=file]", roll)
         await sue.page.wait_for_selector("text=600 will get a vote")
-        await sue.press("main .card button.main")
+        await sue.page.click(NEXT_STEP)
         await sue.page.wait_for_selector("text=The roll: 500 voters")
         await sue.page.wait_for_selector("text=No connection")
         await sue.page.unroute("**/roll/changes")

@@ -18,6 +18,7 @@ from tests.support.pages.codes import drafted, give_file, list_with_code_file
 from tests.support.town import FRUIT
 from tests.support.waiting import until
 from tests.web.controls import choose_from_menu
+from tests.web.list_table import leave_table
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
@@ -202,6 +203,7 @@ async def test_a_new_list_takes_a_voter_off_an_open_roll_with_codes(console, clu
     async with console.at(f"{b64(election)}/voters") as sue:
         await sue.page.get_by_role("button", name="Add a list").click()
         await sue.page.fill("#roll", "Number;Name\n7000;Zofia Quist0\n7001;Zofia Quist1")
+        await leave_table(sue.page)
         await press(sue.page, "Compare with the roll")
         await give_file(sue.page, file)
         await press(sue.page, "Replace the roll")

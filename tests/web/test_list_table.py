@@ -93,8 +93,6 @@ async def test_an_unused_column_is_summed_up_and_can_then_decide_who_votes(conso
         summaries = ["Riverside Choir", "5 \u00d7 Full, 1 \u00d7 Associate", "6 email addresses"]
         await expect(page.locator("#list-unused dd")).to_have_text(summaries)
         await look(page, "list-unused")
-        await page.set_viewport_size(SMALL["viewport"])
-        await look(page, "list-unused-phone")
         await use_column(page, "Membership type", "eligible")
         await answer(page, "values", "Full")
         await says(page, "5 will get a vote")
@@ -109,7 +107,8 @@ async def test_a_coach_pastes_a_mail_header_and_a_chat_on_her_phone(console):
         await page.fill("#roll", HEADER_AND_CHAT)
         await expect(row_in(page, "excerpt", "Joe: mine is")).to_contain_text("By email")
         await expect(row_in(page, "badAddress", "Zed: ok, will do")).to_contain_text("Left out")
-        await look(page, "list-chat-phone")
+        await expect(page.locator("#list-repeated")).to_have_count(0)
+        await look(page, "list-chat")
         await leave_table(page)
         await press(page, "Review")
         await press(page, "Send 4 invitations")

@@ -65,12 +65,11 @@ function band({ result }, { id, title, text, isOpen, options, rows }) {
 export function problemBand(list, { cause, outcomes, answer }, rows) {
   const words = ANSWERS[cause] ?? ["out", "each"];
   const maySum = list.result.hasWeights && OF_ONE_PERSON.includes(cause);
-  const shownAnswer = answer === "once" && !maySum ? false : answer;
   /** @param {string} word @param {Answer} value */
   const option = (word, value) =>
     tick("radio", `list-${cause}`, {
       label: t(`list.answer.${word}`),
-      isChecked: shownAnswer === value,
+      isChecked: answer === value,
       onChange: () => list.answer(cause, value),
     });
   const options = maySum

@@ -16,6 +16,7 @@ import { unusedBand } from "./unused.mjs";
 import { countSentence, leftOutSentences, openSentence, sentences, votersSentences } from "./words.mjs";
 
 /**
+ * @import { CheckedList } from "../../../lists/checking/check.mjs"
  * @import { Cause, Outcome } from "../../../lists/checking/outcomes.mjs"
  * @typedef {{label?: string, onContinue: () => unknown, onLeave: () => void, note?: unknown}} Ways `label` is that of the
  *   main button, and `note` stands above the table.
@@ -24,6 +25,9 @@ import { countSentence, leftOutSentences, openSentence, sentences, votersSentenc
 const FIRST_ROWS = 3;
 const FIRST_PROBLEM_ROWS = 8;
 const SEARCHED_FROM = 30;
+
+/** A mere repeat needs no band, unless its weight may count. @param {CheckedList} result */
+const shownProblems = ({ problems, hasWeights }) => problems.filter(({ cause }) => cause !== "repeated" || hasWeights);
 
 export class ListTable {
   #showsLayout = false;
@@ -36,8 +40,8 @@ export class ListTable {
     this.list = list;
     this.desk = list.desk;
     this.rows = new Rows(list);
-    const { problems, doubts, values } = list.result;
-    if (!problems.length && !doubts.length && !values) this.rows.turnTo("all");
+    const { doubts, values } = list.result;
+    if (!shownProblems(list.result).length && !doubts.length && !values) this.rows.turnTo("all");
   }
 
   /** @param {Ways} ways */
@@ -61,7 +65,8 @@ export class ListTable {
 
   #table() {
     const { list, rows } = this;
-    const { doubts, problems } = list.result;
+    const { doubts } = list.result;
+    const problems = shownProblems(list.result);
     // Each cause keeps its place, so that a band that comes or goes takes nobody's focus.
     const bands = /** @type {Cause[]} */ (Object.keys(CAUSES)).map((cause) => {
       const problem = cause !== "values" && problems.find((candidate) => candidate.cause === cause);
