@@ -1,6 +1,6 @@
 """Warns of whatever in a list may give the wrong people a vote, since the command and the API show no table.
 
-The console's table sums up the same columns: see `web/lists/checking/unused.mjs`.
+The console's table sums up the same columns: see `findUnused` in `web/lists/checking/uses.mjs`.
 """
 
 import re

@@ -1,8 +1,9 @@
 // @ts-check
-// Lists without columns, as people paste them from a mail or a document. `lists/recipients.py` does the same.
+// Lists without columns, as people paste them from a mail or a document. `lists/recipients.py` does the same, but
+// takes no address from among other words.
 // A line is divided here, and `cells.mjs` has each entry parsed by itself, so that an odd one does not cost the others.
 
-import { isAddress, nameAndAddress } from "./cells.mjs";
+import { bare, isAddress, nameAndAddress, normalAddress } from "./cells.mjs";
 import { count } from "./members.mjs";
 import { PASTED, REWRITTEN } from "./words.mjs";
 
@@ -20,6 +21,12 @@ const ENTRY = new RegExp(
 );
 const COMMENT_AFTER = /> ?\([^()<>]*\)$/;
 const PLAIN_ADDRESS = /^[^\s@<>()"'][^\s@]*@[^\s@<>()"]+$/;
+const LONGEST_WORD = 300;
+const BETWEEN_WORDS = /[\s,;:|<>()[\]"]+/;
+const EMPHASISED = /^([*_~'])(.+)\1\W*$/;
+/** Before an address, only symbols beyond ASCII are sure to be no part of it. */
+const AROUND_ADDRESS = /^[^\p{L}\p{N}!-~]+|[^\p{L}\p{N}]+$/gu;
+const AFTER_ONE_NAME = /^\p{Lu}\S*\s+\S+$/u;
 
 /** Whether the line begins with a word such as "To:". @param {string} line */
 export const hasField = (line) => FIELD.test(line);
@@ -150,4 +157,24 @@ export function areRecipients(lines) {
   const addresses = count(entries, (entry) => entry.includes("@"));
   if (bracketed(entries)) return entries.length > 1 && (addresses > 1 || !entries.some((entry) => /^\d+$/.test(entry)));
   return addresses > 2 || (addresses === 2 && /[@.]/.test(entries[0]));
+}
+
+/** Returns the different valid addresses in a text. @param {string} text @returns {string[]} */
+export function addressesIn(text) {
+  const words = text.split(BETWEEN_WORDS).filter((word) => word.includes("@") && word.length <= LONGEST_WORD);
+  const candidates = words.map((word) => bare(word).replace(EMPHASISED, "$2").replace(AROUND_ADDRESS, ""));
+  return [...new Set(candidates.filter(normalAddress))];
+}
+
+/**
+ * Takes the only valid address out of a text, or returns null. Other words may be anything, so only a single
+ * capitalised one is a name. In `ada berg@example.org`, the space may be a typo.
+ * @param {string} text
+ */
+export function excerptOf(text) {
+  const addresses = addressesIn(text);
+  if (addresses.length !== 1) return null;
+  const name = (AFTER_ONE_NAME.test(text) && nameAndAddress(text, true)?.name) || "";
+  const mayBeTypo = !name && Boolean(normalAddress(text.replace(/\s/g, "")));
+  return { address: addresses[0], name, mayBeTypo };
 }

@@ -1,20 +1,23 @@
 // @ts-check
 // Finds the rows of a list of voters in a pasted text, a text file or a workbook.
 
-import { fit, hasAt, hasHeadings, hasMembers } from "./columns.mjs";
-import { isRunningText } from "./excerpts.mjs";
+import { isAddress, nameAndAddress } from "./cells.mjs";
+import { fit, hasAt, hasHeadings, hasMembers, namesAddresses } from "./columns.mjs";
 import { count } from "./members.mjs";
-import { hasField, unwrapped } from "./recipients.mjs";
+import { addressesIn, hasField, unwrapped } from "./recipients.mjs";
 import { decode, isWorkbook, textRows, Unclear, worksheets } from "./sheet.mjs";
 
 /**
  * @typedef {import("./columns.mjs").Chosen} Chosen
+ * @typedef {import("./sheet.mjs").Row} Row
  * @typedef {import("./sheet.mjs").Worksheet} Worksheet
  * @typedef {Worksheet & {hasNoColumns?: boolean}} Sheet `hasNoColumns`: it is a mail's header, or running text.
  * @typedef {string | Uint8Array | Map<string, Worksheet>} Source Pasted text, the bytes of a text file, or a workbook.
  */
 
 const OLD_ENCODING = "windows-1252";
+const TOP_ROWS = 21;
+const SAMPLE_ROWS = 1000;
 
 /** Unpacks a workbook, and leaves any other file as it is. Throws Unclear. @param {Uint8Array} bytes @returns {Promise<Source>} */
 export const sourceOf = async (bytes) => (isWorkbook(bytes) ? worksheets(bytes) : bytes);
@@ -47,6 +50,17 @@ function textSheet(text) {
   for (const row of plainRows) if (fragments.has(row.line)) row.isFragment = true;
   const isFromMail = rows.some(({ text }, place) => hasField(text) && (!place || text.includes("@")));
   return { rows: plainRows, hasNoColumns: isFromMail || isRunningText(plainRows) };
+}
+
+/** Tells whether the rows are a mail's header or running text, whose commas divide no columns. @param {Row[]} rows */
+export function isRunningText(rows) {
+  const topRows = rows.slice(0, TOP_ROWS);
+  if (hasMembers(topRows) || topRows.some(({ cells }) => cells.some(namesAddresses))) return false;
+  if (topRows.some(({ text }) => hasField(text) && text.includes("@"))) return true;
+  const sample = rows.slice(0, SAMPLE_ROWS).filter(({ text }) => text.includes("@") && !nameAndAddress(text));
+  const tableRows = count(sample, ({ cells }) => cells.length > 1 && cells.some(isAddress));
+  const textRows = count(sample, ({ cells, text }) => !cells.some(isAddress) && addressesIn(text).length);
+  return textRows > tableRows;
 }
 
 /**

@@ -9,8 +9,7 @@ import { readGrid } from "./grid.mjs";
 import { valuesOf } from "./marks.mjs";
 import { CAUSES, decide } from "./outcomes.mjs";
 import { withoutPauses } from "./pauses.mjs";
-import { findUnused } from "./unused.mjs";
-import { isAnswered, propose } from "./uses.mjs";
+import { findUnused, isAnswered, propose } from "./uses.mjs";
 
 /**
  * @import { Pausable } from "../../lib/parallel/work.mjs"

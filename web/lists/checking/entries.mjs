@@ -14,11 +14,10 @@ import {
   unescaped,
 } from "../cells.mjs";
 import { hasAt, namesAddresses } from "../columns.mjs";
-import { excerptOf } from "../excerpts.mjs";
 import { means } from "../headings.mjs";
 import { nameKey, unpadded } from "../likeness.mjs";
 import { count, folded, LONGEST_GROUP, LONGEST_NAME, LONGEST_NUMBER } from "../members.mjs";
-import { recipients } from "../recipients.mjs";
+import { excerptOf, recipients } from "../recipients.mjs";
 import { FOOT, findRemarks, saysTotal } from "../remarks.mjs";
 import { postalColumns } from "../roles.mjs";
 import { valueIn } from "../sheet.mjs";

@@ -3,9 +3,8 @@
 
 import { bare, isAddress, nameBeside } from "../cells.mjs";
 import { columnsOf, divide, hasHeadings, namesAddresses } from "../columns.mjs";
-import { addressesIn } from "../excerpts.mjs";
 import { isAscii } from "../members.mjs";
-import { areRecipients, recipients } from "../recipients.mjs";
+import { addressesIn, areRecipients, recipients } from "../recipients.mjs";
 import { Unclear } from "../sheet.mjs";
 import { sheetOf } from "../source.mjs";
 

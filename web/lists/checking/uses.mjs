@@ -1,14 +1,14 @@
 // @ts-check
 // What each column is used for: the proposals of the reader and of the table, and above them the organiser's choices.
 
-import { hasAt } from "../columns.mjs";
+import { isAddress } from "../cells.mjs";
+import { hasAt, MOST_COLUMNS } from "../columns.mjs";
 import { means } from "../headings.mjs";
-import { count } from "../members.mjs";
+import { count, folded } from "../members.mjs";
 import { assign, postalColumns } from "../roles.mjs";
 import { Unclear } from "../sheet.mjs";
 import { STANDING } from "../words.mjs";
 import { NOT_IN_GOOD_STANDING, valueKey } from "./marks.mjs";
-import { MAX_VALUES } from "./unused.mjs";
 
 /**
  * @import { Column } from "../columns.mjs"
@@ -17,6 +17,8 @@ import { MAX_VALUES } from "./unused.mjs";
  * @typedef {typeof USES[number]} Use
  * @typedef {Record<number, Use>} Uses By the number of the column.
  * @typedef {{use: Use, why: string, columns: Column[]}} ColumnDoubt One of the columns may have this use.
+ * @typedef {{text: string, count: number}} Tally
+ * @typedef {{column: Column, addresses: number, values: Tally[]}} UnusedColumn `values` is empty unless they are few.
  */
 
 /**
@@ -38,6 +40,10 @@ const ROLES_WITH_CONTENT = /** @type {const} */ (["name", "first_name", "infix",
 const SAMPLE_ROWS = 1000;
 const PAID = new RegExp(STANDING.paid, "iu");
 const LONGEST_ABBREVIATION = 3;
+/** A column with more different values than this hardly sorts members into kinds. */
+const MAX_VALUES = 12;
+/** So many values are few even if none of them repeats. */
+const ALWAYS_FEW = 3;
 
 /** @param {string} role */
 const useOf = (role) => USE_OF_ROLE[role] ?? /** @type {Use} */ (role);
@@ -173,3 +179,34 @@ export function withUse(current, chosen, number, use) {
 /** Whether one of its columns, or another, was chosen for the use, or all of them for something else. @param {ColumnDoubt} doubt @param {Uses} chosen */
 export const isAnswered = ({ use, columns }, chosen) =>
   Object.values(chosen).includes(use) || columns.every(({ number }) => number in chosen);
+
+/** Finds the unused columns, the lines above the headings, and cells beyond the last column. @param {Grid} grid @param {Uses} uses */
+export function findUnused(grid, uses) {
+  const { columns, listing } = grid;
+  const rows = sampleOf(grid, Infinity);
+  /** @param {Column} column @returns {UnusedColumn} */
+  function summaryOf(column) {
+    const cells = rows.map((row) => row.cells[column.number - 1] ?? "");
+    const addresses = count(cells, isAddress);
+    return { column, addresses, values: addresses ? [] : fewValues(cells) };
+  }
+  return {
+    columns: columns.filter(({ number, example }) => example && uses[number] === "none").map(summaryOf),
+    titles: listing.titles.filter(({ cells }) => !cells.some(isAddress)),
+    hasFurtherColumns: listing.rows.some(({ cells }) => cells.slice(MOST_COLUMNS).some(Boolean)),
+  };
+}
+
+/** Counts the values if they differ and are few, the most frequent first. `lists/standing.py` warns of the same. @param {string[]} cells */
+function fewValues(cells) {
+  const limit = Math.min(MAX_VALUES, Math.max(ALWAYS_FEW, cells.length - 1));
+  /** @type {Map<string, Tally>} */
+  const tallies = new Map();
+  for (const cell of cells) {
+    const tally = tallies.get(folded(cell)) ?? { text: cell, count: 0 };
+    tally.count += 1;
+    tallies.set(folded(cell), tally);
+    if (tallies.size > limit) return [];
+  }
+  return tallies.size > 1 ? [...tallies.values()].sort((first, second) => second.count - first.count) : [];
+}

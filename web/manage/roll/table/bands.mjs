@@ -1,19 +1,21 @@
 // @ts-check
-// The bands across the table. Each names a doubt, and has the one choice that settles it.
+// The bands across the table. All but the first name a doubt, and have the one choice that settles it.
 
 import { ANY_DATE } from "../../../lists/checking/marks.mjs";
 import { OF_ONE_PERSON } from "../../../lists/checking/outcomes.mjs";
+import { MOST_COLUMNS } from "../../../lists/columns.mjs";
 import { MARKS } from "../../../lists/weights.mjs";
 import { asWritten } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { has, t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { columnName, rowCount } from "./words.mjs";
+import { columnName, rowCount, shortened } from "./words.mjs";
 
 /**
  * @import { CheckedList } from "../../../lists/checking/check.mjs"
  * @import { Value } from "../../../lists/checking/marks.mjs"
  * @import { Answer } from "../../../lists/checking/outcomes.mjs"
+ * @import { Tally, UnusedColumn } from "../../../lists/checking/uses.mjs"
  * @import { UnsentList } from "../unsent-list.mjs"
  * @typedef {{label: unknown, isChecked: boolean, onChange: (isChecked: boolean) => void}} Option
  * @typedef {{id: string, title: string, text?: unknown, isOpen: boolean, options: unknown[], rows?: unknown}} Band
@@ -161,3 +163,34 @@ function valueName({ key, text }) {
   if (key === ANY_DATE) return t("list.value.date");
   return text ? asWritten(text) : t("list.value.empty");
 }
+
+/** Sums up what is not used, because in a long list the odd row is off the screen. @param {CheckedList} result */
+export function unusedBand({ grid, unused, postalColumns }) {
+  const columns = unused.columns.filter(
+    ({ column, addresses, values }) => addresses || (values.length && !postalColumns.includes(column)),
+  );
+  const items = [
+    ...unused.titles.map(({ line, text, cells }) =>
+      item(`${t("list.row")} ${line}`, asWritten(shortened(cells.filter(Boolean).join(", ") || text))),
+    ),
+    ...columns.map((summary) => item(asWritten(columnName(summary.column)), contentOf(summary))),
+  ];
+  if (!items.length && !unused.hasFurtherColumns) return nothing;
+  const hint = columns.some(({ values }) => values.length) && t("list.unused.hint", { use: t("list.use.eligible") });
+  return html`<tbody id="list-unused"><tr class="band"><td colspan=${grid.columns.length + 2}><div>
+    <p><b>${t("list.use.none")}</b> <span>${hint || nothing}</span></p>
+    ${items.length ? html`<dl>${items}</dl>` : nothing}
+    ${unused.hasFurtherColumns ? html`<p>${t("list.unused.further", { most: MOST_COLUMNS })}</p>` : nothing}
+  </div></td></tr></tbody>`;
+}
+
+/** @param {unknown} name @param {unknown} content */
+const item = (name, content) => html`<dt>${name}</dt><dd>${content}</dd>`;
+
+/** @param {UnusedColumn} summary */
+const contentOf = ({ addresses, values }) =>
+  addresses ? t("list.unused.addresses", { count: addresses }) : asWritten(values.map(tallyText).join(", "));
+
+/** @param {Tally} tally */
+const tallyText = ({ text, count }) =>
+  t("list.unused.value", { count, value: shortened(text) || t("list.value.empty") });

@@ -8,11 +8,10 @@ import { button, notice } from "../../../ui/components.mjs";
 import { actionBar, linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { decimalBand, doubtBand, problemBand, valuesBand } from "./bands.mjs";
+import { decimalBand, doubtBand, problemBand, unusedBand, valuesBand } from "./bands.mjs";
 import { tableHead } from "./choosers.mjs";
 import { layoutFields, layoutSentence } from "./layout.mjs";
 import { Rows } from "./rows.mjs";
-import { unusedBand } from "./unused.mjs";
 import { countSentence, leftOutSentences, openSentence, sentences, votersSentences } from "./words.mjs";
 
 /**
