@@ -38,9 +38,10 @@ async def test_a_voter_gets_the_questions_of_the_group_and_is_told_that_the_shar
         await expect(sue.page.locator(".reviewed-rules").first).to_contain_text("Only North.")
         await sue.page.get_by_role("button", name="Try it").click()
         await expect(sue.page.locator(".trial .only")).to_have_text("Only for North:")
-        await sue.page.fill("#colleagues", "colleague@shares.example.org\nbo(at)shares.example.org")
-        await sue.page.get_by_role("button", name="Send the trial").click()
-        await expect(sue.page.locator("#colleagues-error")).to_contain_text("Please write email addresses")
+        for mistyped in ("bo(at)shares.example.org", "bo holt@shares.example.org"):
+            await sue.page.fill("#colleagues", f"colleague@shares.example.org\n{mistyped}")
+            await sue.page.get_by_role("button", name="Send the trial").click()
+            await expect(sue.page.locator("#colleagues-error")).to_contain_text("Please write email addresses")
         await sue.page.fill("#colleagues", "colleague@shares.example.org, Cy <colleague@shares.example.org>")
         await sue.page.get_by_role("button", name="Send the trial").click()
         await expect(sue.page.get_by_text("The trial is open")).to_be_visible()
