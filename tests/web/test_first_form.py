@@ -10,17 +10,24 @@ from tests.support.drafting import Committee, contest
 from tests.support.page_modules import run_in_page
 from tests.support.pages.editor import PASTE
 from tests.web.console import signed_in
+from tests.web.controls import choose_from_menu
+from tests.web.list_table import leave_table
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 FORM = """
     const { hasUnsortedNames, newMotion, withNominations } = await import("./web/manage/contests/contest.mjs");
     const { tidyContest } = await import("./web/manage/contests/tidy.mjs");
-    const { startFrom } = await import("./web/manage/contests/starting-points.mjs");
-    const draft = { contests: [newMotion("Which?")] };
-    const choose = (...points) =>
-      points.map((point) => Object.assign(draft, startFrom(draft, point)).contests[0]).at(-1);
+    const { withSubject } = await import("./web/manage/contests/starting-points.mjs");
+    let question = newMotion("Which?");
+    const choose = (...subjects) => (question = subjects.reduce(withSubject, question));
 """
+HIDE_AND_SEND = """() => {
+  Object.defineProperty(document, "hidden", { value: true, configurable: true });
+  document.dispatchEvent(new Event("visibilitychange"));
+  delete document.hidden;
+  setTimeout(() => document.querySelector(".review [type=submit]")?.click(), 500);
+}"""
 
 
 async def questions_on(page, town):
@@ -30,7 +37,7 @@ async def questions_on(page, town):
 def test_a_name_survives_every_other_kind_and_joins_no_list_unasked():
     script = """choose("lists", "people").candidates[0].name = "Ada";
         answer(hasUnsortedNames(choose("lists")));
-        const { text, method, rules, candidates } = tidyContest(choose("things", "motion", "annual", "people"));
+        const { text, method, rules, candidates } = tidyContest(choose("things", "motion", "people"));
         answer([text, method, rules, candidates.map(({ name }) => name)]);"""
     assert run_in_page(FORM + script, "contests") == [True, ["Which?", "plurality", {"ties": "decide"}, ["Ada"]]]
 
@@ -41,10 +48,98 @@ def test_a_look_at_party_lists_keeps_the_method():
 
 
 def test_lists_end_the_nominations_and_have_a_line_each():
-    script = """draft.contests = [withNominations(choose("people"), true)];
+    script = """question = withNominations(choose("people"), true);
         const { nominations, candidates, rules } = choose("motion", "lists");
         answer([nominations, candidates.length, rules.lists.flatMap((list) => list.candidates).length]);"""
     assert run_in_page(FORM + script, "contests") == [[None, 2, 2]]
+
+
+async def test_a_second_question_has_its_own_kind_and_brings_nothing_else_along(pages):
+    kit, day = "Shall we buy a new kit?", "On which day shall we train?"
+    town = pages.town
+    voter = await town.voter()
+    async with pages.at("/manage/#new/start", "phone", script=signed_in(town.organiser_account)) as page:
+        await expect(page.get_by_role("button", name="Annual vote")).to_be_visible()
+        await look(page, "empty")
+        await page.fill("#text-0", kit)
+        await expect(page.get_by_role("button", name="Annual vote")).to_have_count(0)
+        await page.click("#add-question-1")
+        await page.get_by_role("button", name="Choice").click()
+        await expect(page.locator("#text-1")).to_be_focused()
+        await page.keyboard.insert_text(day)
+        await page.fill("#option-1-0", "Tuesday")
+        await page.fill("#option-1-1", "Thursday")
+        await choose_from_menu(page, "add-question-1", "Party lists")
+        await expect(page.locator("#list0-1")).to_be_visible()
+        await page.select_option("#kind-1", "people")
+        await expect(page.locator("#option-2-1")).to_have_value("Thursday")
+        await press(page, "Remove question 2")
+        await page.fill("#roll", voter.account.email)
+        await expect(page.locator("#title")).to_have_value(f"{kit} · {day}")
+        await look(page, "two-questions")
+        await press(page, "Review")
+        await expect(page.locator(".reviewed-question h3")).to_have_text([kit, day])
+        await press(page, "Send 1 invitation")
+        await page.wait_for_url("**/sent")
+        election = election_on(page)
+        ballot = await voter.fetch_election(unb64(election))
+        await voter.ask_credential(ballot)
+        voter.fill_in(ballot, [[0], [1]])
+        await town.cast(voter, ballot)
+        await town.counted(unb64(election))
+        await page.goto(f"{pages.url}/manage/#{election}/results")
+        await says(page, "Carried", "Chosen: Thursday.")
+        assert "elected" not in (await page.locator("main").text_content()).lower()
+
+
+async def test_the_review_asks_for_a_missing_organisation_and_saves_it_with_the_draft(console):
+    vote = await (await Committee.of(console.town)).draft(contests=[contest("Chair", "Ada", "Bo")], organised_by="")
+    async with console.at(f"{vote.id}/review") as sue:
+        page = sue.page
+        await expect(page.get_by_label("What is your organisation called?")).to_be_focused()
+        await says(page, "Voters will not see which organisation is asking.")
+        await look(page, "nameless")
+        await page.keyboard.type("Owls\n")
+        await page.locator(".reviewed-question .change").click()
+        await page.wait_for_selector(".contest")
+        assert [(await vote.get())[name] for name in ("organised_by", "status")] == ["Owls", "draft"]
+        await sue.show(f"{vote.id}/review")
+        await page.get_by_label("From your organisation").fill("Owls FC")
+        await press(page, "Send 3 invitations")
+        await page.wait_for_url("**/sent")
+        assert await page.evaluate("Object.keys(localStorage)") == []
+    assert (await vote.get())["organised_by"] == "Owls FC"
+
+
+@pytest.mark.extended
+async def test_typing_the_organisation_takes_over_no_change_that_was_not_read(console):
+    vote = await (await Committee.of(console.town)).draft(contests=[contest("Chair", "Ada", "Bo")], organised_by="")
+    async with console.at(f"{vote.id}/review") as sue:
+        page = sue.page
+        await page.fill("#organised_by", "Owls")
+        await console.town.organiser.amend(unb64(vote.id), {"title": "Changed by a colleague"})
+        await page.evaluate(HIDE_AND_SEND)
+        await expect(page.locator(".review [type=submit]")).to_have_count(0)
+    assert (await vote.get())["status"] == "draft"
+
+
+@pytest.mark.parametrize(
+    ("button", "control"), [("Choose trustees", "#email"), ("Use voting codes", "[name=sign-in][value=code]:enabled")]
+)
+async def test_the_review_leads_straight_to_trustees_and_to_codes_and_sends_no_address(console, button, control):
+    async with console.at("new/start") as sue:
+        page = sue.page
+        await page.fill("#text-0", "Shall we sell the boat?")
+        await page.fill("#roll", "ann@secrecy.example")
+        await page.click("#list-link")
+        await leave_table(page)
+        await press(page, "Review")
+        await page.click("#change-secrecy")
+        await look(page, "secrecy")
+        await press(page, button)
+        await expect(page.locator(control)).to_be_visible()
+        await look(page, button)
+        assert (await console.town.organiser.election(unb64(election_on(page))))["roll_size"] == 0
 
 
 async def test_places_are_pasted_over_a_name_and_ranked_but_never_elected(console):

@@ -17,19 +17,19 @@ pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 async def test_an_annual_vote_announces_each_rule_under_its_question_and_stores_it(console):
     async with console.at("new/start") as sue:
         page = sue.page
-        await page.get_by_role("radio", name="Annual vote").check()
+        await page.get_by_role("button", name="Annual vote").click()
         await press(page, "Remove question 1")
         await press(page, "Remove question 1")
-        await expect(page.get_by_role("radio", name="Annual vote")).to_be_checked()
+        assert (await page.input_value("#title")).startswith("Annual vote 20")
         await page.fill("#option-0-0", "Ada")
         await page.fill("#option-0-1", "Bo")
         await expect(page.locator(".tie-rule")).to_contain_text("You settle it after the count")
-        await press(page, "Add an election")
+        await choose_from_menu(page, "add-question-1", "Election")
         await page.fill("#text-1", "Who should be the secretary?")
         await page.fill("#option-1-0", "Cy")
         await page.fill("#option-1-1", "Di")
         await page.select_option("#way-1", "irv")
-        await press(page, "Add a motion")
+        await choose_from_menu(page, "add-question-2", "Motion")
         await page.fill("#text-2", "Shall we buy a shredder?")
         await page.fill("#roll", "ann@review.example")
         await press(page, "Review")

@@ -45,6 +45,8 @@ export class Desk extends Work {
   /** The meeting, if the election is the list of one. @type {Schemas["MeetingView"] | null} */
   meeting = null;
   codes = new Keyring(this);
+  /** While it is, nothing is saved quietly, because saving takes over changes of others that the organiser has not read. */
+  isReviewing = false;
   /** What the work at hand waits for. @type {{view: () => unknown, decline: () => void} | null} */
   prompt = null;
   /** The form that was last opened above the screen. @type {import("./parts/dialog.mjs").Dialog | null} */
@@ -244,11 +246,11 @@ export class Desk extends Work {
     forgetList(this.election.id);
   }
 
-  /** Goes back to the saved draft. */
-  async revert() {
+  /** Goes back to the saved draft. @param {Election} [saved] A node's answer to a change that has just been sent. */
+  async revert(saved) {
     clearTimeout(this.#timer);
     await this.#saving;
-    this.#edit = new Edit(this.election);
+    this.#edit = new Edit(saved ?? this.election);
     this.#forget(keyOf(this.election));
   }
 
@@ -289,7 +291,7 @@ export class Desk extends Work {
   /** In a pause, and when the tab is left. The fields stay as they are, and so does what cannot be saved yet. */
   saveQuietly() {
     const work = async () => {
-      if (this.isUnsaved && !this.busy)
+      if (this.isUnsaved && !this.busy && !this.isReviewing)
         await this.#amend(/** @type {Edit} */ (this.#edit)).finally(() => this.page.update());
     };
     this.#saving = this.#saving.then(work).catch((error) => {

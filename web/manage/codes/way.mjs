@@ -20,6 +20,12 @@ export class WayQuestion {
     this.onChosen = onChosen;
   }
 
+  open() {
+    this.#isOpen = true;
+    this.desk.page.update();
+    document.getElementById("change-way")?.focus();
+  }
+
   view() {
     const toggle = this.desk.updating(() => (this.#isOpen = !this.#isOpen));
     const label = t(this.#isOpen ? "codes.way.done" : "open.change");

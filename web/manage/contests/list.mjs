@@ -79,12 +79,12 @@ export class Screen extends Component {
     this.desk.typed();
   }
 
-  /** A vote that is named after its only question stays so. @param {() => unknown} apply */
+  /** A vote that is named after its questions stays so. A meeting's vote is named after one at most. @param {() => unknown} apply */
   #change = (apply) => {
     const { draft } = this;
-    const isNamedAfterIt = draft.contests.length === 1 && draft.title === proposedTitle(draft.contests);
+    const isProposed = draft.title === proposedTitle(draft.contests);
     apply();
-    if (isNamedAfterIt && draft.contests.length === 1) draft.title = proposedTitle(draft.contests);
+    if (isProposed && (draft.contests.length === 1 || !this.desk.meeting)) draft.title = proposedTitle(draft.contests);
     this.desk.problem = null;
     this.typed();
   };

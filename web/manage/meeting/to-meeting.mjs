@@ -12,7 +12,7 @@ import { beginVote } from "./editor.mjs";
 /** Null if the organiser did not come from the simple form, or typed nothing there. @returns {Typed | null} */
 export function typedAtStart() {
   if (location.hash !== MEETING_FROM_START) return null;
-  /** @type {import("../contests/starting-points.mjs").Draft | null} */
+  /** @type {import("../contests/draft.mjs").Draft | null} */
   const draft = kept(NEW);
   const title = !draft?.contests || draft.title === proposedTitle(draft.contests) ? "" : draft.title;
   const contests = draft?.contests?.filter(isBegun) ?? [];

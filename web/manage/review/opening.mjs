@@ -4,14 +4,17 @@
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { labelOf } from "../../lists/members.mjs";
 import { api, shortForm } from "../../ui/api.mjs";
-import { asWritten, field } from "../../ui/components.mjs";
+import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, replaceHash } from "../../ui/page.mjs";
+import { bodyOf, changes, draftOf } from "../contests/draft.mjs";
+import { textField } from "../draft/about.mjs";
 import { prepareOpening } from "../draft/opening.mjs";
 import { enrol, openAndInvite, shownRollVersion } from "../draft/sending.mjs";
 import { laterOpening } from "../draft/summary-rows.mjs";
 import { checkbox } from "../parts/choices.mjs";
 import { Component } from "../parts/component.mjs";
+import { Form } from "../parts/form.mjs";
 import { wasInvited } from "../parts/invitations.mjs";
 import { forgetList, hasBegunSending, noteSending } from "../parts/keep.mjs";
 import { Forecast } from "../parts/mail.mjs";
@@ -24,17 +27,20 @@ import { OwnKey } from "../simple/own-key.mjs";
 
 const MAX_LISTED = 500;
 const KEY_MAKING = ["enrol", "deal", "confirm"];
+/** `wasNameless`: the organisation's name was first typed on the review, so its field stays there. */
+const USUAL_CHOICES = { invites: true, dates: true, wasNameless: false };
 
 export class Opening extends Component {
   /** The short form's list, until it is on the roll. @type {UnsentList | null} */
   #list = null;
-  #invites = this.desk.mails;
-  /** Whether everybody is mailed the dates; null where nobody was invited with others. @type {boolean | null} */
-  #mailsDates = null;
+  #form = new Form(this.desk, "", `opening:${this.desk.election.id}`, USUAL_CHOICES);
+  /** Whether somebody was invited with other dates. */
+  #hasNewDates = false;
   /** Whether the organiser may choose here to hold the only key. */
   offersKey = false;
-  /** The organisation's name as it is typed here; null if it is not asked for. @type {string | null} */
-  sender = null;
+  /** Whether the organisation had no name when the review began. It is then asked for first. */
+  asksSender = false;
+  #showsSender = false;
   /** @type {import("#api").Schemas["TrialBody"]} */
   mail = { kind: "invitation" };
   ownKey = new OwnKey(this.desk);
@@ -53,15 +59,26 @@ export class Opening extends Component {
       this.#list = new UnsentList(desk);
       this.offersKey = !isNamed(draft) && !election.trustees.length;
     }
-    if (election.id === NEW) {
-      draft.organised_by ||= await lastSender();
-      this.sender = draft.organised_by;
-      return;
-    }
-    if (!election.organised_by) this.sender = "";
+    if (election.id === NEW) draft.organised_by ||= await lastSender();
+    this.asksSender = !draft.organised_by.trim();
+    this.#showsSender = this.asksSender || election.id === NEW || this.#form.values.wasNameless;
+    if (election.id === NEW) return;
+    if (this.asksSender) this.#form.set({ wasNameless: true });
     if (holdsTheOnlyKey(election) && trusteesWithoutKey(election)) await this.ownKey.require();
     await Promise.all([this.forecast.load(), prepareOpening(desk, election), desk.trusteeKeys.load(election)]);
-    if (election.corrections.length && (await wasInvited(path))) this.#mailsDates = true;
+    this.#hasNewDates = election.corrections.length > 0 && (await wasInvited(path));
+  }
+
+  /** The organisation's name as it is typed here; null if it has no field. */
+  get sender() {
+    return this.#showsSender ? this.desk.draft.organised_by : null;
+  }
+
+  /** Whether the servers lack anything but the organisation's name, which sending saves. */
+  get #hasUnsavedChanges() {
+    const { election, draft, isUnsaved } = this.desk;
+    if (!isUnsaved) return false;
+    return Object.keys(changes(bodyOf(draftOf(election)), bodyOf(draft))).some((name) => name !== "organised_by");
   }
 
   /** The figures of the short form's list, whose voters all have one weight and group. Null once it is on the roll. */
@@ -72,16 +89,20 @@ export class Opening extends Component {
     return { groups: [{ name: group, voters: this.#voterCount, weight: weight * this.#voterCount }], decimals };
   }
 
+  get #invites() {
+    return this.desk.mails && (this.#list !== null || this.#form.values.invites);
+  }
+
   get #voterCount() {
     return this.#list ? this.#list.voters.length : this.desk.election.roll_size;
   }
 
   /** @returns {import("../parts/next.mjs").Step[]} */
   get faults() {
-    const { election, trusteeKeys, isUnsaved } = this.desk;
+    const { election, trusteeKeys } = this.desk;
     if (election.id === NEW) return [];
     const faults = missing({ ...election, roll_size: this.#voterCount });
-    if (isUnsaved) faults.unshift({ screen: "questions", key: "next.unsaved" });
+    if (this.#hasUnsavedChanges) faults.unshift({ screen: "questions", key: "next.unsaved" });
     if (KEY_MAKING.includes(trusteeKeys.of(election)?.progress.stage ?? ""))
       faults.push({ screen: "trustees", key: "prints.unready" });
     return faults.filter(({ screen }) => screen !== "trustees" || !(this.offersKey || this.ownKey.isChosen));
@@ -125,33 +146,41 @@ export class Opening extends Component {
 
   fields() {
     const { desk } = this;
-    const setInvites = desk.updating((isChecked) => (this.#invites = isChecked));
-    const setDates = desk.updating((isChecked) => (this.#mailsDates = isChecked));
-    return html`${desk.mails && !this.#list ? [checkbox("invites", t("open.invite"), this.#invites, setInvites), this.forecast.before(desk.draft)] : nothing}
-      ${this.#mailsDates === null ? nothing : checkbox("dates", t("correct.dates"), this.#mailsDates, setDates)}`;
+    /** @param {"invites" | "dates"} name @param {string} key */
+    const box = (name, key) =>
+      checkbox(name, t(key), this.#form.values[name], (isChecked) => this.#form.set({ [name]: isChecked }));
+    return html`${desk.mails && !this.#list ? [box("invites", "open.invite"), this.forecast.before(desk.draft)] : nothing}
+      ${this.#hasNewDates ? box("dates", "correct.dates") : nothing}`;
+  }
+
+  /** Asks for a missing name of the organisation, above the ballot. */
+  senderQuestion() {
+    if (!this.asksSender) return nothing;
+    return html`<div class="card sender">${this.#senderField(t("simple.sender.missing"), t("simple.sender.why"))}</div>`;
   }
 
   mailFields() {
-    if (this.sender === null) return nothing;
-    const { desk } = this;
-    const { contact } = desk.draft;
-    const onInput = desk.updating((name) => {
-      this.sender = name;
-      if (desk.election.id === NEW) desk.type({ organised_by: name });
-    });
+    if (!this.#showsSender || this.asksSender) return nothing;
+    const { contact } = this.desk.draft;
     const hint = contact ? t("simple.sender.hint", { contact }) : t("about.organised_by.hint");
-    return field({
-      name: "organised_by",
-      label: t("simple.sender"),
-      hint,
-      value: this.sender,
-      maxlength: 200,
-      onInput,
-    });
+    return this.#senderField(t("simple.sender"), hint);
+  }
+
+  /** Enter only ends the typing, because it would otherwise send the vote. @param {string} label @param {string} hint */
+  #senderField(label, hint) {
+    /** @param {KeyboardEvent & {target: HTMLElement}} event */
+    const onKey = (event) => {
+      if (event.key !== "Enter" || event.isComposing) return;
+      event.preventDefault();
+      event.target.blur();
+    };
+    return html`<div class="field" @keydown=${onKey}>${textField(this.desk, "organised_by", { label, hint })}</div>`;
   }
 
   consequences() {
-    return { title: t("simple.final"), text: this.#list ? t("review.still") : t(whatStays(this.desk.election)) };
+    const { election, draft } = this.desk;
+    const text = t(this.#list ? "review.still" : whatStays(election));
+    return { title: t("simple.final"), text: draft.organised_by.trim() ? text : `${text} ${t("simple.sender.none")}` };
   }
 
   /** Returns the address that follows. It can be repeated. Throws Stopped, Refused, NoAnswer. */
@@ -167,8 +196,10 @@ export class Opening extends Component {
     if (!current.eid && !this.ownKey.isChosen) await desk.trusteeKeys.requireCompared(shown);
     const version = current.eid ? undefined : await shownRollVersion(desk, shown, size, list.version);
     const opened = await openAndInvite(desk, current.eid ? current : shown, { invites: this.#invites, version });
-    if (this.#mailsDates) await api.post(`/api/elections/${shown.id}/mail`, { kind: "dates" });
+    if (this.#hasNewDates && this.#form.values.dates)
+      await api.post(`/api/elections/${shown.id}/mail`, { kind: "dates" });
     forgetList(shown.id);
+    this.#form.clear();
     return address(shown.id, isAllByMail && opened.status === "open" ? "sent" : "live");
   }
 
@@ -185,10 +216,10 @@ export class Opening extends Component {
       if (location.hash === screen) replaceHash(address(saved.id, "review"));
       return saved;
     }
-    const sender = this.sender?.trim() || election.organised_by;
+    const sender = (this.#showsSender ? bodyOf(desk.draft) : election).organised_by;
     if (sender === election.organised_by && scheme === election.scheme) return election;
     const saved = await api.patch(desk.path, { organised_by: sender, scheme, version: election.version });
-    if (location.hash === screen) desk.take(saved);
+    if (location.hash === screen) await desk.revert(saved);
     return saved;
   }
 

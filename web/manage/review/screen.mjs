@@ -65,13 +65,20 @@ export class Screen extends Component {
         return desk.election?.id === saved.id && desk.redirect("voters");
       }
     }
+    await desk.settle(); // A reload may have left the organisation's name unsaved.
     await Promise.all([this.sending.load(), this.warnings?.load(), readReaders()]);
     if (desk.isCorrecting) this.#originalElectorate = await api.get(`${desk.path}/registrars`);
     await this.#read();
     if (desk.isStored) this.#watch(); // Last, because nothing ends a screen that failed to load.
   }
 
+  onShown() {
+    this.desk.isReviewing = true;
+    /** @type {HTMLElement | null} */ (document.querySelector(".sender input"))?.focus({ preventScroll: true });
+  }
+
   end() {
+    this.desk.isReviewing = false;
     this.#isLeft = true;
     this.#stopWatching();
     this.invitation.end();
@@ -121,6 +128,7 @@ export class Screen extends Component {
       <form novalidate @submit=${submitting(() => this.#send())} @input=${() => this.invitation.follow()}>
         ${obstacle?.message ?? nothing} ${this.warnings?.view() ?? nothing} ${nomineeNotices(desk.draft.contests)}
         ${review && !desk.election.first_round ? [unelectableNotice(review.questions), idleRuleNotices(review)] : nothing}
+        ${sending instanceof Opening && !obstacle ? sending.senderQuestion() : nothing}
         <div class="with-side">
           <div class="stack">
             ${review ? [ballotPanel(desk, review, changeQuestion, this.#electorate), unopposedView(review), ruleEffects(review)] : nothing}

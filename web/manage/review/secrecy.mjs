@@ -47,12 +47,12 @@ export class Secrecy extends Component {
     const { desk } = this;
     const { ownKey, offersKey } = this.sending;
     if (desk.isCorrecting || !(this.#showsChoices || ownKey.isChosen)) return nothing;
-    // Codes must be chosen before the servers get any address, so this leads to the voters.
-    const onClick = async () => (await desk.try(() => desk.save())) && desk.go("voters");
-    const others = html`<div class="stack">
-      ${["keys", "codes"].map((part) => html`<p>${t(`simple.trust.${part}`)}</p>`)}
-      <p>${button(t("simple.more"), { onClick })}</p>
-    </div>`;
+    /** @param {string} part @param {string} screen */
+    const offer = (part, screen) => {
+      const onClick = async () => (await desk.try(() => desk.save())) && desk.go(screen);
+      return html`<p>${t(`simple.trust.${part}`)}</p><p>${button(t(`simple.trust.${part}.choose`), { onClick })}</p>`;
+    };
+    const others = html`<div class="stack">${offer("keys", "trustees")} ${offer("codes", "voters/codes")}</div>`;
     return html`<section class="panel secrecy-choices">
       <h2 id="secrecy-choices" tabindex="-1">${t("simple.trust.title")}</h2>
       <div>

@@ -51,9 +51,12 @@ export class Screen extends Component {
   };
 
   onShown() {
+    const { part } = readRoute(location.hash);
+    // Codes must be chosen before the servers get any address.
+    if (part === "codes") return this.way.open();
     this.upload.sendCarried();
     // The summary links to the setting for paper ballots, which stands below the roll.
-    if (readRoute(location.hash).part !== "on-paper") return;
+    if (part !== "on-paper") return;
     /** @type {HTMLElement | null} */ (document.querySelector("#on-paper input"))?.focus();
   }
 

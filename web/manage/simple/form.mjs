@@ -3,14 +3,15 @@
 
 import { api } from "../../ui/api.mjs";
 import { button, field, notice } from "../../ui/components.mjs";
-import { icon, linkButton } from "../../ui/controls.mjs";
+import { icon, linkButton, menuButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { keyed } from "../../ui/keyed.mjs";
 import { html, nothing, svg } from "../../ui/page.mjs";
 import { facesYesOrNo, firstFault } from "../contests/checks.mjs";
-import { hasLists, isBegun, MOST_CONTESTS, newElection, newMotion, seatsOf, subjectOf } from "../contests/contest.mjs";
+import { hasLists, isBegun, MOST_CONTESTS, newMotion, seatsOf, subjectOf } from "../contests/contest.mjs";
 import { ContestForm } from "../contests/form.mjs";
 import { textField } from "../contests/parts.mjs";
-import { proposedTitle, startFrom, startingPointOf } from "../contests/starting-points.mjs";
+import { annualVote, newQuestion, proposedTitle, withSubject } from "../contests/starting-points.mjs";
 import { deleting } from "../draft/deleting.mjs";
 import { submitting } from "../parts/form.mjs";
 import { MEETING_FROM_START } from "../parts/route.mjs";
@@ -20,7 +21,10 @@ import { Deadline } from "./deadline.mjs";
 import { majorityField, optionFields } from "./fields.mjs";
 import { obstacleIn } from "./obstacle.mjs";
 
-/** @import { Contest } from "../contests/contest.mjs" */
+/** @import { Contest, Subject } from "../contests/contest.mjs" */
+
+/** @type {Subject[]} */
+const SUBJECTS = ["motion", "people", "things", "lists"];
 
 const ICONS = {
   motion: "M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18zM8 12.500l2.800 2.800L16 9.500",
@@ -49,7 +53,7 @@ export class Screen {
     this.list = new ListField(desk);
     this.lastList = new LastList(desk);
     this.deadline = new Deadline(desk);
-    if (this.#isEmpty) desk.draft.contests = [newMotion()];
+    if (!desk.draft.contests.length) desk.draft.contests = [newMotion()];
   }
 
   async load() {
@@ -62,12 +66,26 @@ export class Screen {
       this.#fields.lists = (await import("./party-lists.mjs")).partyListFields;
   }
 
-  /** @param {import("../contests/starting-points.mjs").StartingPoint} point */
-  async #startFrom(point) {
+  /** Puts a question in at this place, instead of `count` others. @param {Contest} contest @param {number} number @param {number} count */
+  async #put(contest, number, count) {
     const { desk } = this;
-    this.#change(() => Object.assign(desk.draft, startFrom(desk.draft, point)));
+    this.#change(() => desk.draft.contests.splice(number, count, contest));
+    if (!count) document.getElementById(`text-${number}`)?.focus();
     await this.#loadListFields().catch(desk.report);
     desk.page.update();
+  }
+
+  /** @param {number} number @param {Subject} subject */
+  #setSubject(number, subject) {
+    return this.#put(withSubject(this.desk.draft.contests[number], subject), number, 1);
+  }
+
+  #proposeAnnualVote() {
+    const { desk } = this;
+    const { title, contests } = annualVote();
+    desk.problem = null;
+    desk.type({ title: desk.draft.title || title, contests });
+    document.getElementById("title")?.focus();
   }
 
   get #takesNominations() {
@@ -95,12 +113,13 @@ export class Screen {
     const { desk } = this;
     if (this.list.isTableOpen) return this.list.table();
     const obstacle = this.#takesNominations ? "nominations" : obstacleIn(this.list.voters);
+    const isSingle = desk.draft.contests.length === 1;
     const voters = { label: t("simple.voters"), hint: t("simple.voters.hint"), error: desk.errorAt("roll") };
     return html`<div class="simple">
       <h1>${t("simple")}</h1>
       <form novalidate @submit=${submitting(() => this.#review())}>
-        ${this.#startingPoints()}
-        <div class="card ${startingPointOf(desk.draft) === "annual" ? "several" : ""}">
+        ${isSingle ? this.#startingPoints() : nothing}
+        <div class="card ${isSingle ? "" : "several"}">
           ${this.#questions()}
           <div class="halves">${this.list.view({ ...voters, shortcut: this.#shortcut() })}${this.deadline.view()}</div>
           ${obstacle ? notice({ text: t(`simple.obstacle.${obstacle}`) }) : nothing} ${desk.problems()}
@@ -110,62 +129,75 @@ export class Screen {
           </div>
         </div>
       </form>
+      ${isSingle ? nothing : html`<p class="under"><a href=${MEETING_FROM_START}>${t("simple.meeting")}</a></p>`}
       ${deleting(desk)}
     </div>`;
   }
 
+  /** Asks what the only question decides. Several questions each ask that themselves. */
   #startingPoints() {
-    const { draft } = this.desk;
-    /** @param {import("../contests/starting-points.mjs").StartingPoint} point */
-    const tile = (point) => html`<label class="tile">
-      <input type="radio" name="start" value=${point} .checked=${startingPointOf(draft) === point}
-        @change=${() => this.#startFrom(point)} />
-      ${tileFace(point)}
+    const [contest] = this.desk.draft.contests;
+    /** @param {Subject} subject */
+    const tile = (subject) => html`<label class="tile">
+      <input type="radio" name="start" value=${subject} .checked=${subjectOf(contest) === subject}
+        @change=${() => this.#setSubject(0, subject)} />
+      ${tileFace(subject)}
     </label>`;
+    const hasTyping = isBegun(contest) || Boolean(contest.aside && isBegun({ ...contest.aside, text: "" }));
     return html`<fieldset class="starting-points"><legend>${t("kind")}</legend>
-      ${tile("motion")} ${tile("people")} ${tile("things")} ${tile("lists")} ${tile("annual")}
+      ${SUBJECTS.map(tile)}
       <a class="tile" href=${MEETING_FROM_START}>${tileFace("meeting")}</a>
+      <button class="tile" type="button" ?disabled=${hasTyping} @click=${() => this.#proposeAnnualVote()}>${tileFace("annual")}</button>
     </fieldset>`;
   }
 
   #questions() {
     const { desk } = this;
     const { contests, title } = desk.draft;
-    const isSingle = contests.length === 1;
     const titleField = field({
       ...{ name: "title", label: t("about.title"), value: title, maxlength: 200, error: desk.errorAt("title") },
       onInput: (value) => desk.type({ title: value }),
     });
-    /** @param {string} key @param {() => Contest} make */
-    const adding = (key, make) => {
-      const add = () => {
-        this.#change(() => contests.push(make()));
-        document.getElementById(`text-${contests.length - 1}`)?.focus();
-      };
-      return button(t(key), { onClick: add });
-    };
-    const more = html`<div class="actions adding">${adding("simple.add.motion", newMotion)}${adding("simple.add.people", newElection)}</div>`;
-    return html`${isSingle && title === proposedTitle(desk.draft.contests) ? nothing : titleField}
-      ${contests.map((contest, number) => this.#question(contest, number))}
-      ${startingPointOf(desk.draft) === "annual" && contests.length < MOST_CONTESTS ? more : nothing}`;
+    return html`${contests.length === 1 && title === proposedTitle(contests) ? nothing : titleField}
+      ${contests.map((contest, number) => keyed(contest.id, this.#question(contest, number)))}`;
   }
 
   /** @param {Contest} contest @param {number} number */
   #question(contest, number) {
     const { contests } = this.desk.draft;
-    const isSingle = contests.length === 1;
     const form = new ContestForm(this.desk, contest, number, (apply) => this.#change(apply));
-    const kind = subjectOf(contest);
-    const text = isSingle
-      ? textField(form, t("simple.question"), kind === "motion" ? "" : t(`simple.question.${kind}`))
-      : textField(form, t("questions.number", { number: number + 1 }));
-    const removeQuestion = () => {
-      Object.assign(this.desk.draft, { isAnnual: true });
-      this.#change(() => contests.splice(number, 1));
+    const subject = subjectOf(contest);
+    const hint = subject === "motion" ? "" : t(`simple.question.${subject}`);
+    return html`${contests.length === 1 ? textField(form, t("simple.question"), hint) : this.#oneOfSeveral(form)}
+      ${this.#fields[subject](form)} ${contests.length < MOST_CONTESTS ? this.#adding(number + 1) : nothing}`;
+  }
+
+  /** Draws a question's text, its kind and the cross that removes it. @param {ContestForm} form */
+  #oneOfSeveral(form) {
+    const { contest, number } = form;
+    const remove = () => {
+      this.#change(() => this.desk.draft.contests.splice(number, 1));
+      document.getElementById(`add-question-${Math.max(number, 1)}`)?.focus();
     };
-    const remove = linkButton(icon("close"), removeQuestion, { name: t("simple.remove", { number: number + 1 }) });
-    return html`<div class="asked">${text}${isSingle ? nothing : remove}</div>
-      ${this.#fields[kind](form)}`;
+    /** @type {[string, string][]} */
+    const subjects = SUBJECTS.map((name) => [
+      name,
+      `${t(`simple.start.${name}`)} · ${t(`simple.start.${name}.about`)}`,
+    ]);
+    const choose = (/** @type {string} */ subject) => this.#setSubject(number, /** @type {Subject} */ (subject));
+    return html`<div class="asked">${textField(form, t("questions.number", { number: number + 1 }))}
+        ${linkButton(icon("close"), remove, { name: t("simple.remove", { number: number + 1 }) })}</div>
+      <div class="halves">${form.select("kind", t("kind"), subjectOf(contest), subjects, choose)}</div>`;
+  }
+
+  /** Offers every kind of question for this place. @param {number} number */
+  #adding(number) {
+    const items = SUBJECTS.map((subject) => ({
+      label: t(`simple.start.${subject}`),
+      value: t(`simple.start.${subject}.about`),
+      onClick: () => this.#put(newQuestion(subject), number, 0),
+    }));
+    return html`<div class="adding">${menuButton({ id: `add-question-${number}`, label: t("questions.more"), groups: [items] })}</div>`;
   }
 
   /** The title follows the questions, unless somebody has typed one. @param {() => unknown} apply */
