@@ -1,6 +1,7 @@
 // @ts-check
 // An admin sets the organisation's name, logo and colour: /branding/.
 
+import { forgetAll } from "../manage/parts/keep.mjs";
 import { api, isSignedOut } from "../ui/api.mjs";
 import { applyBranding } from "../ui/branding.mjs";
 import { button, field, notice } from "../ui/components.mjs";
@@ -120,6 +121,7 @@ let signIn = null;
 let form = null;
 await joinOtherTabs(() => form?.load());
 const page = await openConsolePage({
+  onSignOut: forgetAll,
   areas: ["branding"],
   guide: "/help/run/admins#name-logo-and-colour",
   view,

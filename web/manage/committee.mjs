@@ -2,14 +2,14 @@
 // Who runs the election with its organiser, who did what, and how long the records are kept.
 
 import { api } from "../ui/api.mjs";
-import { asWritten, button, field, notice, table } from "../ui/components.mjs";
+import { asWritten, button, notice, table } from "../ui/components.mjs";
 import { linkButton } from "../ui/controls.mjs";
 import { moment, parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { radios } from "./parts/choices.mjs";
 import { fromField, toField } from "./parts/clock.mjs";
 import { Component } from "./parts/component.mjs";
-import { Form, submitting } from "./parts/form.mjs";
+import { Form } from "./parts/form.mjs";
 import { screenTitle } from "./parts/frame.mjs";
 import { IN_TAB } from "./parts/keep.mjs";
 
@@ -22,19 +22,19 @@ export class Screen extends Component {
   #committee = /** @type {Schemas["CommitteeView"]} */ ({});
   /** @type {Schemas["ActView"][]} */
   #acts = [];
-  #day = "";
   /** The confirmation of the last change, by the part of the page that shows it. @type {Record<string, unknown>} */
   #done = {};
   form = new Form(this.desk, "", `committee:${this.desk.election.id}`, { email: "", seat: SEATS[0] }, IN_TAB);
+  retentionForm = new Form(this.desk, "", `retention:${this.desk.election.id}`, { until: "" });
 
   async load() {
     await this.#take(await api.get(`${this.desk.path}/committee`));
-    this.#day = toField(this.#committee.kept_until).slice(0, 10);
   }
 
   /** @param {Schemas["CommitteeView"]} committee */
   async #take(committee) {
     this.#committee = committee;
+    this.retentionForm.initial = { until: toField(committee.kept_until).slice(0, 10) };
     this.#acts = (await api.get(`${this.desk.path}/acts`)).acts;
   }
 
@@ -96,20 +96,22 @@ export class Screen extends Component {
     const until = this.#committee.kept_until;
     const now = html`<p>${until ? t("retention.until", { time: moment(until) }) : t("retention.none")}</p>`;
     if (desk.isObserver) return now;
-    const [label, hint, error] = [t("retention.day"), t("retention.hint"), desk.errorAt("until")];
-    const onInput = (/** @type {string} */ value) => (this.#day = value);
-    return html`${now}
-      <form novalidate @submit=${submitting(() => this.#keep())}>
-        ${field({ name: "until", label, hint, type: "date", value: this.#day, error, onInput })} ${this.#done.records}
-        <div class="actions">${button(t("retention.save"), { type: "submit" })}</div>
-      </form>`;
+    const { retentionForm: form } = this;
+    // Drawing the field again would wipe a date that is half typed.
+    const onInput = (/** @type {string} */ day) => document.querySelector("#until:invalid") || form.set({ until: day });
+    const options = { label: t("retention.day"), hint: t("retention.hint"), type: "date", onInput };
+    const content = html`${form.field("until", options)}
+      ${this.#done.records} <div class="actions">${button(t("retention.save"), { type: "submit" })}</div>`;
+    return html`${now}${form.view(content, (_, element) => this.#keep(element.until.value))}`;
   }
 
-  #keep() {
-    const until = this.#day ? fromField(`${this.#day}T23:59:59`) : null;
-    if (document.querySelector("#until:invalid") || (this.#day && !until))
-      return this.desk.refuse("until", t("retention.whole"));
-    return this.#change("records", t("retention.saved"), () => api.put(`${this.desk.path}/retention`, { until }));
+  /** @param {string} day */
+  #keep(day) {
+    const { desk, retentionForm: form } = this;
+    const until = day ? fromField(`${day}T23:59:59`) : null;
+    if (document.querySelector("#until:invalid") || (day && !until)) return form.refuse("until", t("retention.whole"));
+    const save = () => api.put(`${desk.path}/retention`, { until });
+    return this.#change("records", t("retention.saved"), save).then((isSaved) => isSaved && form.clear());
   }
 
   #history() {

@@ -2,6 +2,7 @@
 
 import { Account } from "../lib/client/account.mjs";
 import { NoAnswer, send } from "../lib/client/nodes.mjs";
+import { forgetAll } from "../manage/parts/keep.mjs";
 import { api, explain, isSignedOut } from "../ui/api.mjs";
 import { notice, table } from "../ui/components.mjs";
 import { openConsolePage } from "../ui/console-page.mjs";
@@ -170,6 +171,7 @@ function locks() {
 }
 
 const page = await openConsolePage({
+  onSignOut: forgetAll,
   areas: ["ops", "account", "branding", "tidying"],
   guide: "/help/run/monitoring",
   wide: true,

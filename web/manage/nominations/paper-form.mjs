@@ -6,6 +6,7 @@ import { api } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
 import { Stopped } from "../parts/prompt.mjs";
 import { memberKeys, refusalAt } from "./members.mjs";
 
@@ -14,7 +15,7 @@ export function paperForm(desk, { call, nominations }, id) {
   const known = nominations.find((nomination) => nomination.id === id);
   const number = known?.position ?? call.order[0];
   const initial = { ...profileOf(call.positions[number], known), position: String(number), member: "", supporters: "" };
-  const form = new Form(desk, "", `nomination:${id ?? desk.election.id}`, initial);
+  const form = new Form(desk, "", `nomination:${id ?? desk.election.id}`, initial, IN_TAB);
   if (!call.order.includes(Number(form.values.position))) form.set({ position: String(number) }); // It was removed.
   const position = () => call.positions[Number(form.values.position)];
   const options = call.order.map((at) => /** @type {[string, string]} */ ([String(at), call.positions[at].title]));

@@ -7,6 +7,7 @@ import { asWritten, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Form } from "../parts/form.mjs";
+import { IN_TAB } from "../parts/keep.mjs";
 import { lacksNames, openFirst } from "../parts/names.mjs";
 import { Stopped } from "../parts/prompt.mjs";
 import { nameIn } from "../roll/proxy-list.mjs";
@@ -45,11 +46,8 @@ export const verdictForm = (id, mayChange) => (desk, list) => {
   const mayDecide = isOffered && (stands || state === "rejected");
   const limits = { ...position, details: mayDecide ? limitsOf(position) : [] };
   const details = nomination.confirmed_details ?? nomination.details;
-  const form = new Form(desk, "", `verdict:${id}`, {
-    details,
-    member: "",
-    reason: nomination.support_waived ? reason : "",
-  });
+  const initial = { details, member: "", reason: nomination.support_waived ? reason : "" };
+  const form = new Form(desk, "", `verdict:${id}`, initial, IN_TAB);
   const answers = () => profileOf(limits, form.values).details;
   const isMailed = desk.mails && nomination.member && !nomination.left_roll;
   const hint = waives ? "nominations.waive.hint" : `nominations.reason.${isMailed ? "hint" : "unmailed"}`;

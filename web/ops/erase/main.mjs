@@ -3,6 +3,7 @@
 
 import { listed, previewView, titleOf, withWords } from "../../erase/preview.mjs";
 import { askPatiently } from "../../erase/request.mjs";
+import { forgetAll } from "../../manage/parts/keep.mjs";
 import { api, isSignedOut } from "../../ui/api.mjs";
 import { asWritten, button, field, notice, progress } from "../../ui/components.mjs";
 import { openConsolePage } from "../../ui/console-page.mjs";
@@ -120,6 +121,7 @@ class Erasure extends Work {
 let erasure = null;
 await joinOtherTabs(() => erasure?.load());
 const page = await openConsolePage({
+  onSignOut: forgetAll,
   areas: ["erase", "tidying"],
   guide: "/help/guide/erasing#erase-a-person",
   view: () => html`<h1>${t("erase.person")}</h1>${erasure?.view()}`,
