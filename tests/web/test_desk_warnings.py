@@ -64,7 +64,7 @@ async def test_a_by_election_takes_over_the_seat_of_a_rejected_candidate(town, c
         await press(page, "Nominate candidates")
         await expect(page.get_by_label("This is a by-election for the vacant seat in “Treasurer”")).to_be_checked()
         await look(page, "by-election")
-        await page.get_by_role("textbox", name="Option 1").fill("Di")
+        await page.get_by_label("Option 1", exact=True).fill("Di")
         await press(page, "Put it on the agenda")
         await expect(page.locator(".now")).to_contain_text("Di")
         assert (await open_business(committee, meeting))["vacancies"] == []

@@ -54,6 +54,38 @@ def test_lists_end_the_nominations_and_have_a_line_each():
     assert run_in_page(FORM + script, "contests") == [[None, 2, 2]]
 
 
+def test_a_candidates_field_offers_each_person_of_the_other_questions_once():
+    script = """const { suggestedNames } = await import("./web/manage/contests/people.mjs");
+        const listing = (subject, ...names) =>
+          ({ ...withSubject(newMotion(), subject), candidates: names.map((name) => ({ id: name, name })) });
+        const contests = [
+          listing("people", "Prof. Ada ", "Bo", ""), listing("things", "Rome"), newMotion(), listing("people", "bo"),
+          listing("people", "Cy", "Prof. Ada"),
+        ];
+        answer([1, 3].map((number) => suggestedNames(contests, contests[number], ["Di", "Cy"])));"""
+    assert run_in_page(FORM + script, "contests") == [[[], ["Prof. Ada", "Cy", "Di"]]]
+
+
+@pytest.mark.extended
+async def test_the_offer_comes_in_the_form_and_from_a_meetings_other_votes(console):
+    offered = "(field) => [...field.list.options].map(({ value }) => value)"
+    committee = await Committee.of(console.town)
+    meeting = await committee.plan_meeting()
+    contests = [contest("Chair", "Cy", "Di"), contest("Boat", "Yes", "No", method="motion")]
+    await committee.ask("POST", f"/meetings/{meeting}/votes", {"title": "Chair", "contests": contests})
+    async with console.at("new/start") as sue:
+        page = sue.page
+        await page.check("[value=people]")
+        await page.fill("#option-0-0", "Prof. Ada")
+        await choose_from_menu(page, "add-question-1", "Election")
+        assert await page.locator("#option-1-0").evaluate(offered) == ["Prof. Ada"]
+        await look(page, "offered")
+        await sue.show(f"{meeting}/agenda")
+        await press(page, "Add a vote")
+        await page.get_by_label("Elect people").check()
+        assert await page.locator("#option-0-0").evaluate(offered) == ["Cy", "Di"]
+
+
 async def test_a_second_question_has_its_own_kind_and_brings_nothing_else_along(pages):
     kit, day = "Shall we buy a new kit?", "On which day shall we train?"
     town = pages.town

@@ -9,9 +9,9 @@ import { html, nothing } from "../../ui/page.mjs";
 import { tidyField } from "../../ui/tidy.mjs";
 import { photoField } from "../questions/photo.mjs";
 import { mostCandidates } from "./checks.mjs";
-import { kindOf, linesOf, listsOf, MAX_STATEMENT, newCandidate } from "./contest.mjs";
+import { hasLists, kindOf, linesOf, listsOf, MAX_STATEMENT, newCandidate } from "./contest.mjs";
 import { spliced } from "./form.mjs";
-import { confirmSamePerson, confirmSomebodyElse, isInDoubt, typeOver } from "./people.mjs";
+import { confirmSamePerson, confirmSomebodyElse, isInDoubt, suggestedNames, typeOver } from "./people.mjs";
 
 /**
  * @import { Candidate, CandidateList } from "./contest.mjs"
@@ -82,7 +82,13 @@ export function candidateTable(form, isBrief = false) {
     <p class="hint">${t(contest.nominations ? "options.nominees" : "options.hint")}</p>
     ${error ? html`<p class="error" role="alert">${error}</p>` : nothing} ${tableView(form, table)}
     ${lines.some((line) => hasAdvanced(form, line)) ? html`<p class="hint">${t("options.withdrawing")}</p>` : nothing}
-    ${addLineLink(form, table)}</fieldset>`;
+    ${addLineLink(form, table)} ${nameSuggestions(form)}</fieldset>`;
+}
+
+/** Draws the names that the contest's name fields offer, so that one person gets one spelling. @param {ContestForm} form */
+export function nameSuggestions(form) {
+  const names = suggestedNames(form.draft.contests, form.contest, peopleElsewhere(form));
+  return html`<datalist id="people-${form.number}">${names.map((name) => html`<option value=${name}></option>`)}</datalist>`;
 }
 
 /** @param {ContestForm} form @param {Table} table */
@@ -121,17 +127,25 @@ function hasAdvanced({ contest, saved }, { name, earlier_name: earlier }) {
   return !added.includes(name) && !added.includes(earlier);
 }
 
-/** Those in a meeting's other votes, if it allows one office each. @param {ContestForm} form @returns {string[]} */
-function namesElsewhere({ desk, saved }) {
-  if (!desk.meeting?.list.one_office) return [];
-  return desk.meeting.votes
+/** Lists the people who stand in a meeting's other votes. @param {ContestForm} form @returns {string[]} */
+function peopleElsewhere({ desk, saved }) {
+  return (desk.meeting?.votes ?? [])
     .filter(({ id, status }) => id !== saved?.id && status !== "cancelled")
     .flatMap(({ questions, nominees, unopposed }) => [
-      ...questions.flatMap(({ options, declared = [] }) => [...options, ...declared]),
+      ...questions.filter((question) => kindOf(question) === "people" && !hasLists(question)).flatMap(peopleIn),
       ...(nominees ?? []),
       ...(unopposed ?? []).flatMap(({ names }) => names),
     ]);
 }
+
+/** @param {{options: string[], declared?: string[], rules?: Record<string, unknown>}} question */
+const peopleIn = ({ options, declared = [], rules }) => [
+  ...options.filter((_, place) => place !== rules?.none_of_these),
+  ...declared,
+];
+
+/** Lists those people if the meeting allows one office each. @param {ContestForm} form */
+const namesElsewhere = (form) => (form.desk.meeting?.list.one_office ? peopleElsewhere(form) : []);
 
 /**
  * Adds lines after this one, and puts the cursor into the last.
@@ -211,7 +225,7 @@ function nameField(form, { lines }, candidate) {
     else changeCandidate(form, candidate, { name });
   };
   return html`<input class="input" id=${id} aria-label=${t("options.number", { number: at + 1 })} data-limit=${MAX_NAME}
-      autocomplete="off" aria-invalid=${error ? "true" : nothing} aria-describedby=${error ? `${id}-error` : nothing}
+      autocomplete="off" list="people-${form.number}" aria-invalid=${error ? "true" : nothing} aria-describedby=${error ? `${id}-error` : nothing}
       .value=${candidate.name} @keydown=${nextLine} @paste=${paste}
       @input=${type} @blur=${() => (typingIn = null)} />
     ${error ? html`<p class="error" id="${id}-error">${error}</p>` : nothing}`;

@@ -6,7 +6,7 @@ import { asWritten, button } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { addLineLink, addNames, tableView } from "./candidates.mjs";
+import { addLineLink, addNames, nameSuggestions, tableView } from "./candidates.mjs";
 import { hasUnsortedNames, linesOn, listsOf, newCandidate, standing, unlisted, withEmptyLists } from "./contest.mjs";
 import { newPart, numbers, spliced } from "./form.mjs";
 
@@ -77,7 +77,7 @@ export function listFields(form) {
   return html`<div class="list-cards"><p class="hint">${t("lists.hint")}</p>
     ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
     ${listsOf(contest).map((list, place) => listCard(form, list, place))} ${lines.length ? others : nothing}
-    ${button(t("lists.add"), { onClick: () => addList(form) })}</div>`;
+    ${button(t("lists.add"), { onClick: () => addList(form) })} ${nameSuggestions(form)}</div>`;
 }
 
 /** @param {ContestForm} form @param {CandidateList} list @param {number} place */

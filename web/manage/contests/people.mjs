@@ -43,6 +43,18 @@ const knownAs = ({ name, typedOver }) => sameKey(typedOver ?? name);
 /** @param {Contest[]} contests */
 const candidaciesIn = (contests) => contests.filter((contest) => kindOf(contest) === "people").flatMap(standing);
 
+/**
+ * Lists the people who stand in other contests and not yet in this one, each once.
+ * @param {Contest[]} contests @param {Contest} contest @param {string[]} [elsewhere] The people in a meeting's other votes.
+ */
+export function suggestedNames(contests, contest, elsewhere = []) {
+  if (kindOf(contest) !== "people") return [];
+  const others = candidaciesIn(contests.filter(({ id }) => id !== contest.id)).map(({ name }) => name.trim());
+  const names = new Map([...others, ...elsewhere].map((name) => [sameKey(name), name]));
+  if (names.size) for (const { name } of standing(contest)) names.delete(sameKey(name));
+  return [...names.values()];
+}
+
 /** The candidacies of everybody who seems to stand more than once, by a recorded person or by name. @param {Contest[]} contests */
 export function repeatedIn(contests) {
   /** @type {Map<string, Candidate[]>} */
