@@ -45,7 +45,7 @@ export function optionFields(form) {
   const { contest } = form;
   const table = contest.nominations && !contest.candidates.length ? nothing : candidateTable(form, true);
   const answering = facesYesOrNo(contest)
-    ? html`<p class="hint">${t("options.yes_no")}</p>`
+    ? html`<p class="hint field">${t("options.yes_no")}</p>`
     : [methodFields(form), tieNote(form)];
   return html`<div class="halves">
     <div>${kindOf(contest) === "people" ? nominationsField(form) : nothing}${table}</div>
