@@ -63,9 +63,9 @@ async def test_the_loser_s_supporters_see_the_result_count_again_by_keyboard_and
     async with pages.at(f"/e/#{election}", "phone", **SMALL) as page:
         await page.context.route("**/worker.mjs", lambda to: to.fulfill(body=worker, content_type="text/javascript"))
         await expect(page.locator(".winner")).to_have_text(WINNER)
-        await expect(page.get_by_text("The count is final.")).to_be_visible()
+        await expect(page.locator(".result ~ p > a", has_text="Check this result")).to_be_visible()
+        await expect(page.locator("main > .notice, .about .lead, .turnout svg")).to_have_count(0)
         await expect(page.get_by_text("6 of 7 voters have voted")).to_be_visible()
-        await expect(page.locator(".turnout .line")).to_have_count(1)
         await fits_in_both_colour_schemes(page)
         await page.get_by_role("link", name="Check this result").press("Enter")
         await page.get_by_role("button", name="Check everything").wait_for()

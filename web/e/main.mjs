@@ -114,6 +114,7 @@ function electionView(election) {
       ${lines(election.description)} ${attachmentList(page, id, election.attachments)}
     </header>
     ${state.results.tally ? resultView(state.results, { servers: state.servers }) : unopposedView(state.results)}
+    ${election.status === "tallied" ? html`<p><a href="/check/#${id}">${t("e.check")}</a></p>` : nothing}
     ${isNamed(election) && election.status === "tallied" ? namedVotes.view(id, election.questions, namedHeading(id, state.results)) : nothing}
     ${needsNoVote(election) ? timelineLink() : sides(election)}
     ${correctionList(election.corrections)}
@@ -141,6 +142,7 @@ function lead(election) {
   // Where no vote is needed, the result says it all. The status ends as "cancelled", although that result stands.
   if (needsNoVote(election)) return nothing;
   if (annulment(election)) return html`<p class="lead">${t("charts.annulled")}</p>`;
+  if (status === "tallied") return nothing;
   if (status !== "published" || !opened) return html`<p class="lead">${stateSentence(election)}</p>`;
   return progress({ label: t("state.counting"), value: opened / published });
 }
@@ -172,15 +174,15 @@ function mainButton(election) {
     hasVoted || isPaused(election) ? link(`/vote/#${id}`, t("e.vote.own"), "") : link(`/vote/#${id}`, t("e.vote"));
   if (status === "open")
     return html`<div class="actions">${toBallot}${link(`/check/#${id}`, t("e.check.open"), "quiet")}</div>`;
-  if (status === "tallied") return html`<div class="actions">${link(`/check/#${id}`, t("e.check"))}</div>`;
   return nothing;
 }
 
 function turnout({ cast, roll_size: roll, on_paper: onPaper, meeting }) {
   const now = { at: new Date().toISOString(), cast };
   const points = state.turnout?.points.length ? state.turnout.points : [now];
+  const { status } = state.election;
   return turnoutView({
-    points: state.election.status === "open" ? [...points, now] : points,
+    points: { open: [...points, now], tallied: [now] }[status] ?? points, // A result has the figure without the curve.
     roll,
     onPaper,
     inMeeting: Boolean(meeting),

@@ -29,27 +29,29 @@ function certainty({ status, final, disputed, attestations, poll }, servers = 0)
   if (status !== "tallied" || !(final ?? agreed > servers / 2)) return ["warn", t("charts.notyet")];
   if (poll?.broke_rule) return ["bad", t("charts.broke_rule.title")];
   if (poll?.open_during_fork) return ["bad", t("charts.forked.title")];
-  return ["good", t("charts.final")];
+  return ["good", ""];
 }
 
+/** Says why the result may still change; "" if it is final. @param {import("#api").Schemas["ResultsView"]} results */
+export const uncertaintyText = (results) => certainty(results)[1];
+
 /** Draws a warning while the result may still change. @param {import("#api").Schemas["ResultsView"]} results */
-export function uncertaintyNotice(results) {
-  const [kind, text] = certainty(results);
+export function uncertaintyNotice(results, servers = 0) {
+  const [kind, text] = certainty(results, servers);
   return kind === "good" ? nothing : notice({ kind: /** @type {"warn"} */ (kind), text });
 }
 
 /**
- * The result of every question, and whether it is final. Nothing before the count.
+ * The result of every question, with a warning unless it is final. Nothing before the count.
  * @param {import("#api").Schemas["ResultsView"]} results
  * @param {{servers?: number}} [options] `servers`: how many there are, so that it is known whether most have counted.
  */
 export function resultView(results, { servers } = {}) {
   if (!results.tally) return nothing;
-  const [kind, text] = certainty(results, servers);
   const stories = storiesOf(results);
   const cards = stories.map((story) => questionResult(story));
   const paper = paperStatements(results).map((statement) => html`<p class="soft">${viewOf(statement)}</p>`);
-  const status = [notice({ kind: /** @type {"good"} */ (kind), text }), paper];
+  const status = [uncertaintyNotice(results, servers), paper];
   if (stories.length === 1 && !results.unopposed?.length) return html`${status}${cards}`;
   const [folded, below] = stories.length > MAX_UNFOLDED ? [cards, []] : [[], cards];
   return html`${status}${summary(stories, positionsOf(results), folded)}${below}`;
