@@ -52,6 +52,7 @@ Kind = Literal[
     "observer",
     "teller",
     "ready",
+    "key_lost",
     "paper",
     "counted",
     "organiser_role",

@@ -26,6 +26,7 @@ from ..signin.permissions import own_election, seen_election
 from .mailing import allow_news, notify_voters
 from .scheme import actions_of
 from .texts import tidy_text
+from .trustees import mail_lost_key
 
 
 class StatementBody(Input, frozen=True):
@@ -143,4 +144,5 @@ async def report_lost_key(services: Services, req: Request, user: bytes, electio
     own = next((one for one in found if trustee and one.user == trustee), None)
     if trustee is None or own is None:
         raise Refused("NotInvited", "this account is not invited as a trustee of this election")
-    await actions_of(own.key_scheme).report_lost_key(services, derive_id(req, user), user, own)
+    if await actions_of(own.key_scheme).report_lost_key(services, derive_id(req, user), user, own):
+        await mail_lost_key(services, election, user, own.name)

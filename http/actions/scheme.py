@@ -64,10 +64,12 @@ class SchemeActions(ABC):
         """None if no trustee is needed now."""
         return None
 
-    async def report_lost_key(  # noqa: B027
-        self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow
-    ) -> None:
-        """Records that the `user`, who is this `trustee`, has lost their key. Raises Refused."""
+    async def report_lost_key(self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow) -> bool:
+        """Records that the `user`, who is this `trustee`, has lost their key. Returns whether that is news.
+
+        Raises Refused.
+        """
+        return False
 
     async def public_votes(self, services: Services, user: bytes, election: bytes) -> list[PublicVote]:
         """Who voted how in a counted election, for a `user` on its committee. Empty if that is secret."""

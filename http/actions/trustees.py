@@ -13,12 +13,15 @@ from ...mail.letter import Kind
 from ...mail.notices import Occasion, letterhead
 from ...projections.elections import queries
 from ...projections.elections import trustees as rows
+from ...projections.elections.contacts import address_of
 from ...projections.elections.trustee_links import trustee_links
 from ...voting import commands as c
 from ...voting.definitions.definition import check_trustee_name
 from ...voting.definitions.looks import check_apart, check_shown
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.events import PrivateAddress, read_private
+from ...voting.life_cycle import Status
+from ...voting.tables import ids_in
 from ..plumbing.limits import Limit
 from ..plumbing.parse import B64, Input, doc
 from ..plumbing.problems import Refused
@@ -47,6 +50,11 @@ class InvitedView(msgspec.Struct, frozen=True):
 class InvitedList(msgspec.Struct, frozen=True):
     keys_needed: Annotated[int, doc("How many trustees open the ballots; without any, a majority of the nodes.")]
     invited: list[InvitedView]
+
+
+class RemindedList(InvitedList, frozen=True):
+    mailed: Annotated[list[str], doc("The names of the trustees who get a mail.")]
+    without_address: Annotated[list[str], doc("The names of those who are needed too, but whose address was erased.")]
 
 
 async def _own(services: Services, election: bytes, user: bytes) -> tuple[queries.ElectionRow, ElectionDraft]:
@@ -100,6 +108,20 @@ def _mail(
     services.outbox.post(address, kind, draft.language, head=letterhead(draft), unsent=None, **values)
 
 
+async def mail_lost_key(services: Services, election: bytes, user: bytes, name: str) -> None:
+    """Tells the organisers that the trustee `user` has lost a key, unless it is a draft's and can be made again."""
+    async with services.reading() as connection:
+        row = await queries.election(connection, election)
+        if row is None or row.status == Status.DRAFT:
+            return
+        draft = await services.draft(connection, row)
+        organisers = {row.organiser, *ids_in(row.organisers or b"")} - {user}
+        addresses = [await address_of(connection, services.private, organiser) for organiser in organisers]
+    link = f"{services.settings.site}/manage/#{b64(election)}"
+    for address in filter(None, addresses):
+        services.outbox.post(address, "key_lost", draft.language, head=letterhead(draft), name=name, link=link)
+
+
 async def _check_name(services: Services, election: bytes, tag: bytes, name: str) -> None:
     """Raises DefinitionError for a name that is not allowed, or that looks like another trustee's."""
     user = await services.ask(rows.invited_as, election, tag)
@@ -150,7 +172,7 @@ async def _named(services: Services, election: bytes, body: WithdrawBody) -> byt
     return trustee
 
 
-async def remind_trustees(services: Services, resp: Response, user: bytes, election: bytes) -> InvitedList:
+async def remind_trustees(services: Services, resp: Response, user: bytes, election: bytes) -> RemindedList:
     """`resp` gets the headers of the rate limit."""
     row, draft = await _own(services, election, user)
     awaited = await actions_of(draft.scheme).awaited_trustees(services, row, draft)
@@ -160,12 +182,15 @@ async def remind_trustees(services: Services, resp: Response, user: bytes, elect
     listed, kind = await invited(services, election, draft), awaited.letter
     links = await services.ask(trustee_links, services.deps.vault, election)
     link_secrets = {link.address: link.secret for link in links.values() if services.settings.allows_personal_links}
-    for one in listed.invited:
-        if one.email is None or one.trustee.name not in awaited.names:
+    needed = [one for one in listed.invited if one.trustee.name in awaited.names]
+    for one in needed:
+        if one.email is None:
             continue
         if kind == "trustee":
             mail_invitation(services, election, draft, one.email, one.trustee.name)
         else:
             secret = link_secrets.get(one.email)
             _mail(services, one.email, kind, election, draft, f"/trustee={secret}" if secret else "")
-    return listed
+    mailed = [one.trustee.name for one in needed if one.email is not None]
+    without_address = [one.trustee.name for one in needed if one.email is None]
+    return RemindedList(listed.keys_needed, listed.invited, mailed, without_address)

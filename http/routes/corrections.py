@@ -193,6 +193,7 @@ class Corrections(Routes):
         """Say as a trustee that your key is lost.
 
         In a draft you can enrol another then. Later it is said in public, and is void if you release the key after all.
+        The organisers are then mailed.
         """
         await report_lost_key(self._services, req, user, election)
         return await election_view(self._services, election, user)

@@ -5,7 +5,7 @@ from typing import Annotated
 from falcon.asgi import Request, Response
 
 from ..actions import trustees
-from ..actions.trustees import InvitedList, WithdrawBody
+from ..actions.trustees import InvitedList, RemindedList, WithdrawBody
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.parse import Input, Nothing, doc
 from ..services import Routes, derive_id
@@ -50,7 +50,7 @@ class Trustees(Routes):
         return await trustees.withdraw_trustee(self._services, derive_id(req, user), user, election, body)
 
     @route(f"POST {ELECTION}/trustees/remind", "organiser", "NotPublished", status=202, limited=True)
-    async def remind_trustees(self, resp: Response, user: bytes, election: bytes, body: Nothing) -> InvitedList:
+    async def remind_trustees(self, resp: Response, user: bytes, election: bytes, body: Nothing) -> RemindedList:
         """Mail the trustees whose keys the count waits for.
 
         At most once an hour: mails all trustees whose keys are missing.

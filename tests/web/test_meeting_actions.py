@@ -10,7 +10,7 @@ from tests.support.mail import text_of
 from tests.support.pages.booth import give
 from tests.support.pages.chair import annul
 from tests.support.pages.club import PASSPHRASE
-from tests.support.pages.codes import give_file, list_with_code_file
+from tests.support.pages.codes import give_file, list_with_code_file, saved
 from tests.support.pages.keys import prepared_keys
 from tests.support.pages.phones import motion, sign_in
 from tests.support.waiting import until
@@ -196,6 +196,10 @@ async def test_a_trustee_reports_her_keys_lost(pages, meeting):
         await says(page, "Keep this page open")
         await page.reload()
         await press(page, "I have lost my key")
+        first = await (await download.value).path()
+        assert await saved(page, press(page, "Save the file again")) == first.read_bytes()
+        await press(page, "I have lost my key")
+        await press(page, "I have lost the passphrase")
         await confirm(page, "Yes, it is lost")
         await expect(page.locator("#again")).to_be_visible()
     assert [trustee["status"] for trustee in (await vote.get())["trustees"]] == ["invited"]

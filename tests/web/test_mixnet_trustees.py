@@ -19,6 +19,7 @@ from tests.stories.trustees import agree_to_count, fingerprint_on
 from tests.support.api.hall import called, motion
 from tests.support.pages.chair import hold, look
 from tests.support.pages.club import club as club
+from tests.support.pages.codes import saved
 from tests.support.pages.phones import sign_in
 from tests.support.pages.public import made
 from tests.support.pages.trustees import PASSPHRASE, make_key, open_key
@@ -42,6 +43,9 @@ APPROVE_OTHER_BALLOTS = """async () => {
 
 async def report_lost_key(page):
     await press(page, "I have lost my key")
+    await says(page, "This browser still has your key")
+    await look(page, "trustee-kept")
+    await press(page, "I have lost the passphrase")
     await confirm(page, "Yes, it is lost")
 
 
@@ -108,6 +112,8 @@ async def test_in_a_meeting_a_page_from_a_disk_has_one_key_and_one_tap_for_each_
         await press(tess, "Make a new key")
         await make_key(tess, tmp_path / "lost.json")
         await says(sue.page, "Compare the fingerprint")
+        await press(tess, "I have lost my key")
+        assert await saved(tess, press(tess, "Save the file again")) == (tmp_path / "lost.json").read_bytes()
         await report_lost_key(tess)
         await says(sue.page, "Waiting for a key from: Tess")
         await make_key(tess, tmp_path / "key.json")
@@ -225,6 +231,8 @@ async def test_trustees_who_come_apart_use_commands_and_pages_and_count_only_one
         await town.vote(voter, await voter.fetch_election(election))
         await town.organiser.close(election)
         await refuse_to_count_other_ballots(page)
+        title = (await town.organiser.election(election))["title"]
+        await until(lambda: town.letters(title, to=town.organiser_account.email, kind="key_lost"))
 
     record = tmp_path / "Bo.json.log" / f"input-{election.hex()}.json"
     record.write_bytes(bytes(32))

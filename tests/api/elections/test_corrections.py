@@ -92,6 +92,7 @@ async def test_trustees_keep_their_keys_in_a_second_draft_and_a_lost_one_ends_th
     assert await refusal(lose_key(voter.account, election)) == "NotInvited"
 
     assert not (await lose_key(tess.account, election))["countable"]
+    await lose_key(tess.account, election)
     await tess.release(await tess.board(election))
     await town.caught_up()
     assert (await organiser.election(election))["countable"], "the key was found after all"
@@ -102,6 +103,8 @@ async def test_trustees_keep_their_keys_in_a_second_draft_and_a_lost_one_ends_th
     assert await refusal(organiser.give_up(election, " ")) == "BadDefinition"
     assert (await organiser.give_up(election, "Tom's laptop sank."))["status"] == "cancelled"
     assert "Tom's laptop sank." in await mailed(town, title, "cancelled")
+    losses = town.letters(title, to=town.organiser_account.email, kind="key_lost")
+    assert len(losses) == 2, "one for each trustee, however often they say so"
 
 
 async def test_reminders_are_planned_within_the_vote_and_voters_are_told_of_a_cancellation(town: Town):

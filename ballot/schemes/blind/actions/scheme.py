@@ -33,10 +33,11 @@ class BlindActions(SchemeActions):
         trustees = (await services.ask(trustees_of, [row.election]))[row.election]
         return AwaitedTrustees({trustee.name for trustee in trustees if not trustee.released_at}, "release")
 
-    async def report_lost_key(self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow) -> None:
-        if trustee.user and trustee.n:
-            lost = LoseTrusteeKey(command, trustee.election, trustee.user, trustee.n, trustee.number or 0)
-            await services.record(lost)
+    async def report_lost_key(self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow) -> bool:
+        if not (trustee.user and trustee.n):
+            return False
+        lost = LoseTrusteeKey(command, trustee.election, trustee.user, trustee.n, trustee.number or 0)
+        return (await services.record(lost)).new
 
     async def forget_user(self, services: Services, user: bytes) -> None:
         await services.deps.redis.delete(kept_under(user))

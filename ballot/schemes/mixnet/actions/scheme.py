@@ -31,8 +31,8 @@ class MixnetActions(SchemeActions):
             return None
         return AwaitedTrustees(progress.waiting_for, LETTERS[progress.stage], progress.stage)
 
-    async def report_lost_key(self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow) -> None:
-        await report_lost_mix_key(services, command, user, trustee.election)
+    async def report_lost_key(self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow) -> bool:
+        return await report_lost_mix_key(services, command, user, trustee.election)
 
 
 SCHEME = MixnetActions()

@@ -139,10 +139,13 @@ async def send_part(services: Services, user: bytes, election: bytes, body: Part
     return await services.record(SendMixPart(election, *part))
 
 
-async def report_lost_mix_key(services: Services, command: bytes, user: bytes, election: bytes) -> None:
-    """Before the opening the key is dropped, and after it the loss is made public."""
+async def report_lost_mix_key(services: Services, command: bytes, user: bytes, election: bytes) -> bool:
+    """Drops the key before the opening, and makes the loss public after it. Returns whether that is news."""
     invited, is_opened = await _trustee(services, user, election)
     if is_opened:
-        await services.record(LoseMixKey(election, invited.user_id, await _number(services, invited), invited.name))
-    elif enrolment := enrolment_of(invited):
-        await services.record(DropMixKey(command, invited.election, invited.user_id, enrolment[:KEY_BYTES]))
+        lost = LoseMixKey(election, invited.user_id, await _number(services, invited), invited.name)
+        return (await services.record(lost)).new
+    if enrolment := enrolment_of(invited):
+        dropped = DropMixKey(command, invited.election, invited.user_id, enrolment[:KEY_BYTES])
+        return (await services.record(dropped)).new
+    return False

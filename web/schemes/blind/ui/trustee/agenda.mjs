@@ -31,7 +31,7 @@ const line = (vote) =>
 /** @param {Sitting} sitting */
 function opening(sitting) {
   if (!sitting.isMade) return html`<div class="card">${making(sitting, t("trustee.meeting.make"))}</div>`;
-  const { isKept } = sitting;
+  const isKept = Boolean(sitting.kept);
   return html`<div class="card"><p>${t(isKept ? "trustee.meeting.kept" : "trustee.meeting.open.text")}</p>
     ${keyForm(sitting, "meeting.open", () => sitting.test(), !isKept)}</div>${lost(sitting)}`;
 }
@@ -39,7 +39,9 @@ function opening(sitting) {
 /** @param {Sitting} sitting */
 function lost(sitting) {
   const election = sitting.missing[0] ?? { status: "draft" };
-  return lostView({ own: { status: "enrolled" }, election, lose: () => sitting.lose() });
+  // Once the copy is open, the missing keys are known not to be in it.
+  const saveAgain = sitting.kept && !sitting.ring ? () => sitting.save(sitting.kept) : undefined;
+  return lostView({ own: { status: "enrolled" }, election, lose: () => sitting.lose(), saveAgain });
 }
 
 /** A release comes first: the hall waits for it. @param {Sitting} sitting */

@@ -23,8 +23,8 @@ export class Sitting extends Office {
   meeting = null;
   /** @type {Ring | null} Once the passphrase has opened it. */
   ring = null;
-  /** Whether this browser has the keys, and needs only the passphrase. */
-  isKept = false;
+  /** The text of the file, if this browser has a copy. Then only the passphrase is needed. */
+  kept = "";
   isLive = true;
   /** What a release would stand for, by vote. @type {Map<string, import("../../trustee.mjs").Board>} */
   boards = new Map();
@@ -43,8 +43,8 @@ export class Sitting extends Office {
     this.#store ??= await bestStore(STORE);
     await this.#read();
     if (!this.own) throw new Error("stranger");
-    this.isKept = Boolean((await this.#store.load(this.#name))?.text);
-    this.isMade ||= this.isKept || this.votes("enrolled").length > 0;
+    this.kept = (await this.#store.load(this.#name))?.text ?? "";
+    this.isMade ||= Boolean(this.kept) || this.votes("enrolled").length > 0;
     const hear = (name) => ["agenda", "vote", "meeting"].includes(name) && this.#look();
     this.end ??= follow(this.id, hear, (isLive, refusal) => {
       [this.isLive, this.problem] = [isLive, refusal ? this.explain(refusal) : this.problem];
@@ -109,7 +109,7 @@ export class Sitting extends Office {
       const ring = new Ring(this.#store, this.#name, this.passphrase);
       for (const text of [kept, await this.file?.text()]) if (text !== undefined) await ring.read(text);
       await ring.keep();
-      [this.ring, this.passphrase, this.file, this.isKept] = [ring, "", null, true];
+      [this.ring, this.passphrase, this.file, this.kept] = [ring, "", null, ring.text];
       await this.#look();
     });
   }
@@ -164,7 +164,7 @@ export class Sitting extends Office {
       for (const { id } of this.missing) await api.post(`/api/elections/${id}/trustee-key/lost`, {});
       if (!this.ring) {
         await this.#store.save(this.#name, { ...(await this.#store.load(this.#name)), text: undefined });
-        [this.isMade, this.isKept, this.file] = [false, false, null];
+        [this.isMade, this.kept, this.file] = [false, "", null];
       }
       await this.#look();
     });

@@ -57,11 +57,22 @@ export class KeyFile extends Work {
     if (this.passphrase.length < SHORTEST_PASSPHRASE) return this.refuse("passphrase", t("trustee.short"));
     if (this.passphrase !== this.again) return this.refuse("again", t("trustee.differ"));
     return this.try(async () => {
-      const { progress, election } = this.#session;
+      const { progress } = this.#session;
       const text = await writeTrusteeFile({ scope: bytesOf(progress.scope), seed: newSeed() }, this.passphrase);
-      saveFile(`${t("trustee.filename")} ${election.title}.json`, text, "application/json");
+      this.#save(text);
       [this.isMade, this.passphrase, this.again] = [true, "", ""];
     });
+  }
+
+  /** @param {string} text */
+  #save(text) {
+    saveFile(`${t("trustee.filename")} ${this.#session.election.title}.json`, text, "application/json");
+  }
+
+  /** The function that saves this browser's copy as a file, if that is the enrolled key. */
+  get saveAgain() {
+    const { kept } = this;
+    return kept && hasEnrolled(this.#session.own, kept.publicKeys) ? () => this.#save(kept.text) : undefined;
   }
 
   /** Opens the chosen file, or else the copy. Only a key that was read back from its file is enrolled. */

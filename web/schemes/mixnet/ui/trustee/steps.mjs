@@ -37,7 +37,7 @@ export function stepsView(session) {
     <h1><bdi>${election.title}</bdi></h1>
     ${session.trouble ? notice({ kind: "warn", text: session.trouble }) : nothing} ${keyFile.problems()}
     <ol class="duties">${shown}</ol>
-    ${session.isOver ? nothing : lostView({ own: standing, election, lose: () => session.lose() })}
+    ${session.isOver ? nothing : lostView({ own: standing, election, lose: () => session.lose(), saveAgain: keyFile.saveAgain })}
     ${own.enrolment || session.isOver ? nothing : honest(election, [command(session)])}
   `;
 }
