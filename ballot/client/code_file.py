@@ -60,13 +60,14 @@ class CodeHolder(msgspec.Struct, omit_defaults=True, forbid_unknown_fields=True,
 
 class CodeFile(msgspec.Struct, omit_defaults=True, forbid_unknown_fields=True):
     """`election` is the one that it was made for. It also serves those that copied its roll. `way`: as the organiser
-    chose it, so that no server can speak of another.
+    chose it, so that no server can speak of another. `phone` is printed on the letters.
     """
 
     election: IdText
     seed: Annotated[bytes, msgspec.Meta(min_length=32, max_length=32)]
     members: list[CodeHolder]
     way: Way | msgspec.UnsetType = msgspec.UNSET
+    phone: str = ""
 
     def __repr__(self) -> str:
         return f"CodeFile({self.election}, {len(self.members)} members)"

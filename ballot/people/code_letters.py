@@ -30,6 +30,8 @@ from ..voting.scheme import is_named_vote
 WEB = Path(__file__).parents[1] / "web"
 PRINTED = "title", "organised_by", "contact", "language", "status", "opens_at", "closes_at", "time_zone", "way"
 """What a letter says of its election."""
+WORDING = "text", "method", "full_text"
+"""What it needs of each question."""
 HOW_TO_PRINT = (
     "Print this page from your browser, on one side and at its real size. Do not use Safari before 18.2, which adds "
     "margins. The screen shows the first letter."
@@ -77,13 +79,17 @@ class LetterBatch(NamedTuple):
     letters: Sequence[CodeLetter]
     branding: Mapping[str, Any] | None = None
     notice: Notice = Notice()
+    phone: str = ""
 
 
 def letters_page(batch: LetterBatch, paper: str, window: str) -> bytes:
     """One HTML file, which loads nothing and talks to nobody."""
+    questions = [{name: one.get(name) for name in WORDING} for one in batch.election.get("questions", [])]
     data = {
         "election": {name: batch.election[name] for name in PRINTED}
-        | {name: batch.election.get(name) for name in ("meeting", "scheme")},
+        | {name: batch.election.get(name) for name in ("meeting", "scheme")}
+        | {"questions": questions},
+        "phone": batch.phone,
         "fingerprint": batch.fingerprint.hex(),
         "branding": batch.branding,
         "notice": batch.notice._asdict(),

@@ -282,7 +282,8 @@ class _Wanted:
         found.sort(key=lambda letter: in_order(letter._asdict() | {"id": letter.code}))
         is_meeting = is_a_meeting(compared.election)
         notice = Notice.of(await held.organiser.chair(compared.id).show()) if is_meeting else Notice()
-        return LetterBatch(compared.election, compared.issuer.fingerprint, found, await _branding(held), notice)
+        phone = held.keeper.file.phone
+        return LetterBatch(compared.election, compared.issuer.fingerprint, found, await _branding(held), notice, phone)
 
     async def _waiting(self, held: Keeping, compared: ComparedRoll, lines: Sequence[OnRoll]) -> list[OnRoll]:
         log = await trusted_log(held.at.connections, held.at.wallet.store, *self._pin)

@@ -57,6 +57,13 @@ class MailList(msgspec.Struct, frozen=True):
     counts: Annotated[list[MailCount], doc("They cover all mail, not only this page.")]
     mail: list[MailView]
     next: NextCursor
+    sent_earlier: Annotated[
+        list[MailCount],
+        doc(
+            "The sent mails in `counts` that an earlier order of their kind sent, such as a first reminder to somebody "
+            "who voted before the second."
+        ),
+    ] = []
 
 
 async def mail_list(
@@ -73,6 +80,7 @@ async def mail_list(
     async with services.reading() as connection:
         await own_election(connection, election, user)
         counts = await mail_views.counts(connection, election)
+        earlier = await mail_views.sent_earlier(connection, election)
         page = await mail_views.page(connection, election, kind, state, after, limit + 1)
         places = {(mail.address_at, mail.voter) for mail in page[:limit]}
         members = await services.private.members(connection, places)
@@ -81,12 +89,14 @@ async def mail_list(
         _counts(counts),
         [_view(mail, members.get(mail.voter, NOBODY)) for mail in page[:limit]],
         None if more is None else b64(more.voter + more.kind.encode()),
+        _counts(earlier),
     )
 
 
 async def mail_totals(connection: Connection, election: bytes) -> MailList:
     """Only the counts, without any single mail."""
-    return MailList(_counts(await mail_views.counts(connection, election)), [], None)
+    counts = await mail_views.counts(connection, election)
+    return MailList(_counts(counts), [], None, _counts(await mail_views.sent_earlier(connection, election)))
 
 
 def _counts(found: list[mail_views.MailTotal]) -> list[MailCount]:

@@ -91,6 +91,12 @@ _SUMS = f"""
 select mail.kind, mail.state, mail.count from mail_counts as mail left join mail_orders as orders using (election, kind)
 where election = %b and mail.count > 0 and not {_HIDDEN}"""
 
+_EARLIER = f"""
+select mail.kind, mail.state, sum(mail.count)::bigint as count
+from mail_counts as mail join mail_orders as orders using (election, kind)
+where election = %b and kind in {EACH_ROUND} and mail.state = 'sent' and mail.round < orders.round and not {_HIDDEN}
+group by 1, 2 order by 1"""
+
 _VOTED = "coalesce(issued, 0) + coalesce(voted_offline, 0)"
 # Who is to get each kind that is on its way, and those who were mailed and then taken off the roll.
 _OWED = f"""
@@ -191,6 +197,11 @@ async def counts(connection: Connection, election: bytes) -> list[MailTotal]:
             continue
         found[kind, "queued"] += max(0, (owed or 0) - mailed[kind])
     return [MailTotal(kind, state, count) for (kind, state), count in sorted(found.items()) if count > 0]
+
+
+async def sent_earlier(connection: Connection, election: bytes) -> list[MailTotal]:
+    """Returns how many of the sent mails in `counts` belong to an earlier order of their kind."""
+    return await fetch(connection, MailTotal, _EARLIER, (election,))
 
 
 async def _has_nobody_to_tell(connection: Connection, election: bytes) -> bool:

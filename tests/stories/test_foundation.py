@@ -100,7 +100,7 @@ class Foundation:
         await press(page, "Call for nominations")
         await press(page, "Mail the members")
         await press(page, "Send this mail")
-        await says(page, "The mail is on its way")
+        await says(page, "Call for nominations", "emails were sent.")
 
     async def kim_proposes_ada_who_consents_and_finds_supporters(self) -> None:
         async with self.following("Kim", "You can stand yourself") as page:

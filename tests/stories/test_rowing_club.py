@@ -16,6 +16,7 @@ from tests.stories.rented import rented
 from tests.stories.stage import Stage
 from tests.stories.trustees import Trustee, agree_to_count, fingerprint_on
 from tests.support.hosting import ADMIN, needs_partners
+from tests.support.pages.codes import open_letters
 from tests.support.waiting import PATIENCE_S
 from tests.web.shots import MISSING, PROGRAM, flaws
 
@@ -131,7 +132,7 @@ class Club:
             await press(page, "Open it now")
             await confirm(page, "Open it now")
             await says(page, "The vote is open")
-            await page.get_by_text("Letters and lost codes").click()
+            await open_letters(page)
             await press(page, "Open the code file")
             await self.code_file.open(page)
             letters = await console.printed(page, "Print 3 letters", self.stage.folder / "letters.pdf")

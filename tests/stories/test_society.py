@@ -20,6 +20,7 @@ from tests.stories.server_operator import Operator
 from tests.stories.stage import Stage
 from tests.stories.trustees import Trustee, agree_to_count, fingerprint_on
 from tests.support.pages.chair import look
+from tests.support.pages.codes import open_letters
 from tests.support.pages.editor import picture
 from tests.support.waiting import until
 
@@ -118,7 +119,7 @@ class Society:
         await confirm(page, "Sign and open")
         await says(page, "The vote is open")
         self.id = console.election_on(page)
-        await page.get_by_text("Letters and lost codes").click()
+        await open_letters(page)
         merge = await console.download(page, "Save a file for mail merge", self.stage.folder / "letters.csv")
         self.letters = {row["email"]: row["link"] for row in csv.DictReader(merge.read_text("utf-8-sig").splitlines())}
 

@@ -15,6 +15,7 @@ from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, says, vote
 from tests.stories.size import IS_FULL_SIZE, minutes_name
 from tests.stories.stage import Stage
+from tests.support.pages.codes import open_letters
 from tests.support.provider import LocalProvider, running_provider
 from tests.web.list_table import use_column
 
@@ -113,7 +114,7 @@ class Union:
             await console.set_dates(page, "closes")
             await says(page, f"{SIZE:,} invitations", "3 days")
             await self._sign_the_opening(page)
-            await page.get_by_text("Letters and lost codes").click()
+            await open_letters(page)
             merge = await console.download(page, "Save a file for mail merge", self.stage.folder / "letters.csv")
         self.letters = {row["email"]: row["link"] for row in csv.DictReader(merge.read_text("utf-8-sig").splitlines())}
         assert len(set(self.letters.values())) == SIZE
@@ -167,11 +168,8 @@ class Union:
         async with observer.sitting("laptop", await self.stage.link(observer.email, "manage")) as page:
             await console.go(page, "Turnout")
             await says(page, f"24 of {SIZE:,} voters have voted")
-            await expect(page.locator("main button:visible:not(#open-reminders, #more)")).to_have_count(0)
+            await expect(page.locator("main button:visible:not(#more)")).to_have_text(["Copy the link"])
             await expect(page.locator("#more-items li")).to_have_text(["Committee and records"])
-            await page.click("#open-reminders")
-            await expect(page.locator("#reminders .button")).to_contain_text(["Copy"])
-            await expect(page.locator("#reminders .button")).to_have_count(1)
 
     async def nobody_has_a_majority_and_one_button_makes_the_second_round(self, page: Page) -> None:
         await console.close(page, self.code_file)

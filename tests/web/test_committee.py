@@ -11,7 +11,7 @@ from tests.web.shots import flaws
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 OBSERVER = "watcher@example.org"
-READING = ("Print", "Save", "More actions", "Share the link")
+READING = ("Print", "Save", "More actions", "Copy")
 SECOND_ROUND = """async () => {
   const { render } = await importAsPage("ui/vendor/lit-html.js");
   const { furtherRoundStep } = await importAsPage("manage/result/next-step.mjs");

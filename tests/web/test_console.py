@@ -260,7 +260,7 @@ async def tell(console: Console, name: str, folder: Path) -> None:
         assert rows[1][2] == "'=Ada", "a spreadsheet would have run it"
         await sue.press("#next button.main")
         await sue.press("dialog[open] button.main")
-        await sue.page.wait_for_selector("text=/The mails are on their way|The result was mailed/")
+        await sue.page.wait_for_selector(r"#announcement >> text=/\d+ emails? (was|were) sent/")
 
 
 async def test_every_screen_of_a_draft_is_without_flaws_narrow_and_in_the_dark(club: Club, console: Console) -> None:

@@ -180,7 +180,7 @@ async def test_the_invitations_are_sent_after_the_opening(console, committee):
     async with console.at(f"{vote.id}/live") as sue:
         await press(sue.page, "Send the invitations")
         await confirm(sue.page, "Send the invitations")
-        await says(sue.page, "The invitations are on their way.")
+        await says(sue.page, f"{len(committee.voters)} emails were sent.")
     await until(lambda: console.town.letters(to=committee.voters[0].email, kind="invitation"))
 
 
@@ -192,7 +192,7 @@ async def test_a_trustee_is_asked_again(console):
     before = len(town.letters(to=trustee.account.email))
     async with console.at(f"{b64(election)}/trustees") as sue:
         await press(sue.page, "Ask again by mail")
-        await says(sue.page, "A mail goes to each trustee who is needed now.")
+        await says(sue.page, "1 email is on its way, to ")
     await until(lambda: len(town.letters(to=trustee.account.email)) > before)
 
 

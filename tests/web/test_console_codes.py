@@ -26,6 +26,7 @@ from tests.support.pages.codes import (
     give_file,
     links,
     make_file,
+    open_letters,
     print_letters,
     saved,
     send_list,
@@ -119,7 +120,7 @@ async def open_and_print_the_letters(page):
     await page.wait_for_selector("text=All 12 voters on the roll are as your code file has them")
     assert await flaws(page) == []
     await page.click("#prompt button.main")
-    await page.click("text=Letters and lost codes")
+    await open_letters(page)
     letters = await print_letters(page, "text=Print 12 letters")
     assert len(letters) == 12 and "Zofia Quist0\nQuay 0" in letters[0]
     assert (await page.pdf(prefer_css_page_size=True)).count(b"/Type /Page\n") == 12
@@ -231,7 +232,7 @@ async def test_an_opening_that_is_not_what_was_shown_is_not_signed_and_a_correct
         assert f"Tess {enrolled['trustee']['fingerprint'][:16]}" in await page.inner_text("#prompt")
         await page.check("[name=agreed-trustees]")
         await page.click("#prompt button.main")
-        await page.click("text=Letters and lost codes")
+        await open_letters(page)
         await page.wait_for_selector("text=Print 11 letters")
 
 

@@ -38,6 +38,7 @@ async def test_each_letter_is_one_sheet_whose_qr_code_reads_back(tmp_path):
             assert scanned(pdf) == [one.link for one in letters]
         for language in LANGUAGES:
             longest = batch(*letters, language=language, time_zone="-03:30", scheme="open", **LONGEST)
+            longest = longest._replace(phone="0" * 60)
             await shown(page, tmp_path, longest, "Letter")
             assert language != "en" or "This is a named vote" in await page.locator("article").first.inner_text()
             assert re.search(r"2027.*19:00.*UTC-03:30", await page.locator("article").first.inner_text())
@@ -108,6 +109,22 @@ MEETING = {
         {"id": "c", "questions": [CHAIR], "unopposed": [{"position": "Treasurer", "names": ["Yan"]}]},
     ],
 }
+
+
+@pytest.mark.skipif(PROGRAM is None, reason=MISSING)
+async def test_a_letter_has_the_telephone_number_and_the_wording_of_each_motion(tmp_path):
+    questions = [CHAIR, STATUTES | {"full_text": "Section 4 now reads:\nDogs stay on a <b>lead</b>."}]
+    letters = batch(letter(), letter("replacement"), questions=questions)._replace(phone="0431 55 66")
+    plain = batch(letter(), questions=[CHAIR, STATUTES], title=STATUTES["text"])
+    async with browser() as chromium, device(chromium, "desktop") as page:
+        pdf = await shown(page, tmp_path, letters, "A4")
+        await page.pdf(path=pdf, prefer_css_page_size=True)
+        await shown(page, tmp_path, plain, "A4")
+        assert await page.locator(".agenda-sheet").count() == 0, "the title says it all"
+    pages = poppler("pdftotext", pdf, "-").split("\f")[:-1]
+    assert ["Telephone: 0431 55 66" in " ".join(text.split()) for text in pages] == [True, False] * 2
+    assert ["Dogs stay on a <b>lead</b>." in text for text in pages] == [False, True] * 2
+    assert "0431 55 66" not in as_mail(letters, letters.letters[0]).text
 
 
 @pytest.mark.skipif(PROGRAM is None, reason=MISSING)

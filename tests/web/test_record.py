@@ -78,7 +78,7 @@ async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(c
     async with console.at(f"{b64(election)}/results") as sue:
         await sue.page.click("text=Tell the voters")
         await sue.page.click("dialog[open] button.main")
-        await sue.page.wait_for_selector("#next [role=status]")
+        await sue.page.wait_for_selector("#announcement >> text=Result by email")
         await shot(sue.page, "console")
         paper = await printed(sue.page, tmp_path, "election")
     assert missing(stated, paper) == []

@@ -136,7 +136,7 @@ async def test_there_is_one_next_step_and_the_menu_has_the_rest(town, console):
     election, _ = await first_round(town, [motion()], [(1, "")], [[YES]])
     async with console.at(f"{b64(election)}/results") as sue:
         page = sue.page
-        await expect(page.locator("main .button:visible")).to_have_text(["Tell the voters", "More actions"])
+        await expect(page.locator("main .button:visible")).to_have_text(["Tell the voters", "Copy", "More actions"])
         await result_action(page, "Download figures or pictures")
         async with page.expect_download() as saved:
             await page.get_by_role("button", name="SVG").click()
@@ -150,7 +150,7 @@ async def test_there_is_one_next_step_and_the_menu_has_the_rest(town, console):
         await close_dialog(page)
         await result_action(page, "Tell the voters")
         await page.click("dialog[open] button.main")
-        await expect(page.locator("main .button:visible")).to_have_text(["Print the minutes", "More actions"])
+        await expect(page.locator("main .button:visible")).to_have_text(["Print the minutes", "Copy", "More actions"])
 
 
 async def test_no_name_in_a_result_is_offered_to_the_translator(town, console):

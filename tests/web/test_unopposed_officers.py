@@ -103,7 +103,7 @@ async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(
         await look(page, "concluded-untold")
         await press(page, "Tell the members")
         await confirm(page, "Tell the members")
-        await says(page, "The members get the result by mail.")
+        await says(page, "If the result changes, tell the members again.", " sent.")
     async with club.at(f"/e/#{election}", "phone") as page:
         await says(page, "No vote was needed", "Only the committee can read the result")
         await look(page, "concluded-outsider")

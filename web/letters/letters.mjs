@@ -6,6 +6,7 @@ import { isNamed } from "../lib/scheme/name.mjs";
 import { askWords } from "../ui/i18n.mjs";
 import { qrCode } from "../ui/qr.mjs";
 import { html, nothing, render } from "../ui/vendor/lit-html.js";
+import { motionsOf } from "./notice.mjs";
 
 /**
  * @typedef {{number: string, name: string, email?: string, postal: string, code: string, link: string, kind?: Kind}} Letter
@@ -19,6 +20,7 @@ import { html, nothing, render } from "../ui/vendor/lit-html.js";
  * @property {"left" | "right"} [window] Where the envelope has it.
  * @property {import("./notice.mjs").Notice | null} [notice] Of a meeting.
  * @property {string | null} [nominateUntil] While the draft takes nominations.
+ * @property {string} [phone] Whom to call about a lost code.
  * @property {Letter[]} letters
  */
 
@@ -42,11 +44,11 @@ export async function makeLetters(container, batch, progress = () => {}) {
   sheets.className = `letters ${batch.paper.toLowerCase()}-paper ${batch.window ?? "left"}-window`;
   Object.assign(sheets, { lang: language, dir: language === "ar" ? "rtl" : "ltr", translate: false });
   sheets.style.setProperty("--letterhead-line", batch.branding?.colour ? `1mm solid ${batch.branding.colour}` : "");
-  const agenda = agendaSheet(words, batch);
+  const enclosure = enclosureOf(words, batch);
   for (const [done, letter] of batch.letters.entries()) {
     render(write(letter), sheets.appendChild(document.createElement("article")));
-    if (batch.notice?.items.length && (letter.kind ?? batch.kind) !== "replacement")
-      sheets.append(agenda.cloneNode(true));
+    const hasAgendaAlready = batch.election.meeting && (letter.kind ?? batch.kind) === "replacement";
+    if (enclosure && !hasAgendaAlready) sheets.append(enclosure.cloneNode(true));
     if (done % 100 === 0) progress(done);
     await turn();
   }
@@ -58,21 +60,29 @@ export async function makeLetters(container, batch, progress = () => {}) {
   progress(batch.letters.length);
 }
 
-/** It follows each letter, and takes as many pages as the motions need. @param {Record<string, string>} words @param {Batch} batch */
-function agendaSheet(words, { election, notice }) {
+/**
+ * Returns the sheet that follows each letter, if there is a meeting's agenda or a motion to print. It can have many pages.
+ * @param {Record<string, string>} words @param {Batch} batch
+ */
+function enclosureOf(words, { election, notice }) {
+  const items = election.meeting ? (notice?.items ?? []) : motionsOf(election);
+  if (!items.length) return null;
   const sheet = Object.assign(document.createElement("section"), { className: "agenda-sheet" });
   const item = (text) => {
     const [title, ...wording] = text.split("\n");
     return html`<li><strong><bdi>${title}</bdi></strong><p dir="auto">${wording.join("\n")}</p></li>`;
   };
   const proxies = election.proxies ? html`<p>${words["letter.meeting.proxies"]}</p>` : nothing;
-  const heading = html`<h2><bdi>${election.title}</bdi></h2>${proxies}<p>${words["letter.meeting.agenda"]}</p>`;
-  render(html`${heading}<ol>${notice?.items.map(item)}</ol>`, sheet);
+  // A ballot may have other questions between its motions, so these get no numbers.
+  const list = election.meeting
+    ? html`${proxies}<p>${words["letter.meeting.agenda"]}</p><ol>${items.map(item)}</ol>`
+    : html`<p>${words["letter.wording"]}</p><ul>${items.map(item)}</ul>`;
+  render(html`<h2><bdi>${election.title}</bdi></h2>${list}`, sheet);
   return sheet;
 }
 
 /** What all letters share is worked out once. @param {Record<string, string>} words @param {Batch} batch */
-function writer(words, { election, branding, fingerprint, notice, nominateUntil, kind: usual }) {
+function writer(words, { election, branding, fingerprint, notice, nominateUntil, phone = "", kind: usual }) {
   const word = (key) => (election.meeting && words[`letter.meeting.${key}`]) || words[`letter.${key}`];
   const say = (key, values = {}) =>
     word(key)
@@ -87,7 +97,7 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
   const isUndated = closesAt && Date.parse(closesAt) <= Date.parse(nominateUntil); // That deadline must still move.
   const isNamedVote = isNamed(election) && !election.meeting;
   const isLong =
-    isNamedVote || `${title}${organisation}${contact}${notice?.place ?? ""}${notice?.chair ?? ""}`.length > 240;
+    isNamedVote || `${title}${organisation}${contact}${phone}${notice?.place ?? ""}${notice?.chair ?? ""}`.length > 240;
   const today = new Date().toLocaleDateString(LOCALES[election.language] ?? election.language, {
     dateStyle: "long",
     numberingSystem: "latn",
@@ -114,7 +124,7 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
       <p>${opens ? html`${say("opens", { time: opens })}<br />` : nothing}${election.meeting ? details : isUndated ? nothing : say("closes", { time: closes })}</p>
       ${election.way === "both" ? html`<p>${say("both")}</p>` : nothing}
       <p>${say("secret")}${isNamedVote ? html` ${say("named")}` : nothing}</p>
-      ${contact ? html`<p>${say("contact", { contact })}</p>` : nothing}
+      ${contact || phone ? html`<p>${say("contact", { contact })} ${phone ? say("phone", { phone: html`<strong dir="ltr">${phone}</strong>` }) : nothing}</p>` : nothing}
       <p class="fingerprint">${say("fingerprint")}<br /><bdi dir="ltr">${groups}</bdi></p>
     </div>
     <time class="letter-date">${today}</time>`;

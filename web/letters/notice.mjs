@@ -1,6 +1,6 @@
 // @ts-check
-// What the invitation to a meeting says of it, for letters.
-// `voting/meetings/notice.py` does the same for emails and the command.
+// What letters say of a meeting, and of an election's motions.
+// `voting/meetings/notice.py` does the same for a meeting's emails and the command.
 
 import { traitsOf } from "../lib/counting/traits.mjs";
 
@@ -16,6 +16,17 @@ function candidateLines({ method, options, rules }) {
   if (!hasLists) return [options.filter((_, at) => at !== rules?.none_of_these).join(", ")];
   const lists = /** @type {import("../lib/counting/list-rules.mjs").CandidateList[]} */ (rules?.lists ?? []);
   return lists.map(({ name, candidates }) => `${name}: ${candidates.join(", ")}`);
+}
+
+/**
+ * Returns each motion with its wording below it, or nothing if the title says it all.
+ * @param {{title: string, questions?: Pick<Schemas["Question"], "text" | "method" | "full_text">[]}} election
+ */
+export function motionsOf({ title, questions = [] }) {
+  const motions = questions
+    .filter(({ method }) => traitsOf(method).isMotion)
+    .map(({ text, full_text: wording }) => [text, wording].filter(Boolean).join("\n"));
+  return motions.every((motion) => motion === title) ? [] : motions;
 }
 
 /** @param {Schemas["MeetingView"]} meeting @returns {Notice} */

@@ -28,7 +28,8 @@ export class Screen extends Component {
   /** @type {import("#api").Schemas["InvitedList"]} */
   #list = { invited: [], keys_needed: 0 };
   #isOneServer = false;
-  #isReminded = false;
+  /** @type {import("#api").Schemas["RemindedList"] | null} */
+  #reminded = null;
   #whyNoShuffling = "";
   /** Whether she has chosen to hold the only key. Until she chooses, the draft decides. @type {boolean | undefined} */
   #isAlone;
@@ -193,9 +194,8 @@ export class Screen extends Component {
     const [{ desk }, progress] = [this, this.#progress];
     const isWaiting = progress ? progress.stage !== "enrol" && progress.waiting_for.length : desk.election.keys_missing;
     if (!isWaiting) return nothing;
-    const onClick = () =>
-      desk.try(() => api.post(`${desk.path}/trustees/remind`, {}).then(() => (this.#isReminded = true)));
-    return html`${this.#isReminded ? notice({ kind: "good", text: t("trustees.reminded") }) : nothing}
+    const onClick = () => desk.try(async () => (this.#reminded = await api.post(`${desk.path}/trustees/remind`, {})));
+    return html`${this.#reminded ? reminderNotice(this.#reminded) : nothing}
       <p>${t("trustees.asked")} ${linkButton(t("trustees.remind"), onClick)}</p>`;
   }
 
@@ -268,4 +268,13 @@ export class Screen extends Component {
       this.#whyNoShuffling = desk.explain(error).text;
     }
   }
+}
+
+/** Says who is mailed, and who is not. @param {import("#api").Schemas["RemindedList"]} reminded */
+function reminderNotice({ mailed, without_address: missed }) {
+  const sent = mailed.length
+    ? t("trustees.reminded", { count: mailed.length, names: mailed.join(", ") })
+    : t("mail.none");
+  if (!missed.length) return notice({ kind: "good", text: sent });
+  return notice({ kind: "warn", text: `${sent} ${t("trustees.unreminded", { names: missed.join(", ") })}` });
 }

@@ -165,3 +165,17 @@ async def test_a_codes_mail_names_the_election_once_it_is_open(town: Town) -> No
         await until(lambda: bool(town.letters(to=address)))  # noqa: B023
         title = f": {(await town.organiser.election(opened))['title']}" * is_named
         assert town.letters(to=address)[0]["Subject"] == f"Your code{title}"
+
+
+async def test_the_mail_of_an_earlier_order_is_told_apart(town: Town) -> None:
+    election = await town.open_for([f"twice{n}@example.org" for n in range(3)], late_voters=True)
+    await town.organiser.mail(election, "dates")
+    await mail_counts(town, election, 3)
+    first = await town.organiser.mailed(election)
+    assert first["sent_earlier"] == []
+    await town.organiser_account.api.ask("DELETE", f"/api/elections/{b64(election)}/roll/{first['mail'][0]['voter']}")
+    await town.organiser.mail(election, "dates")
+    await town.settled()
+    second = await town.organiser.mailed(election)
+    assert second["counts"] == [{"kind": "dates", "state": "sent", "count": 3}]
+    assert second["sent_earlier"] == [{"kind": "dates", "state": "sent", "count": 1}]

@@ -71,6 +71,12 @@ async def choose_way(page, way):
     await page.click(f"[name=sign-in][value={way}]")
 
 
+async def open_letters(page):
+    """Goes there from the dashboard, whether or not printing is its next step."""
+    await page.click(".dashboard a[href$='/letters']")
+    await page.wait_for_selector(".dashboard", state="detached")
+
+
 async def links(page):
     """Those of the file for mail merge, by the member's name."""
     text = (await saved(page, page.click("text=Save a file for mail merge"))).decode("utf-8-sig")

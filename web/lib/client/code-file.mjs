@@ -15,7 +15,7 @@ import { base64, base64url, random, unbase64url } from "../format/bytes.mjs";
  * @property {string} group
  * @property {Record<string, number>} issues The number of the newest code, for each election in which one was made.
  */
-/** @typedef {{election: string, seed: Uint8Array<ArrayBuffer>, members: Member[], way?: string}} CodeFile */
+/** @typedef {{election: string, seed: Uint8Array<ArrayBuffer>, members: Member[], way?: string, phone?: string}} CodeFile */
 
 const TEXTS = { number: "", name: "", email: "", postal: "", weight: "1", group: "" };
 /** So many codes one member can have in one election. It bounds the search for the code of a key. */
@@ -41,8 +41,8 @@ export function newMember(listed, voter = base64url(random(16))) {
 }
 
 /** The text of the file. @param {CodeFile} file @param {string} passphrase */
-export async function writeCodeFile({ election, seed, members, way }, passphrase) {
-  return writeSealedFile(KIND, { election, seed: base64(seed), members: members.map(written), way }, passphrase);
+export async function writeCodeFile({ election, seed, members, way, phone }, passphrase) {
+  return writeSealedFile(KIND, { election, seed: base64(seed), members: members.map(written), way, phone }, passphrase);
 }
 
 function written(member) {
@@ -52,10 +52,11 @@ function written(member) {
 
 /** Throws CodeFileError. @param {string} text @param {string} passphrase @returns {Promise<CodeFile>} */
 export async function readCodeFile(text, passphrase) {
-  const { election, seed, members, way, ...others } = await readSealedFile(KIND, text, passphrase);
+  const { election, seed, members, way, phone, ...others } = await readSealedFile(KIND, text, passphrase);
   need(isId(election) && Array.isArray(members) && !Object.keys(others).length);
   need([undefined, "mail", "code", "both"].includes(way));
-  const file = { election, seed: binaryValue(seed), members: members.map(memberOf), way };
+  need(phone === undefined || typeof phone === "string");
+  const file = { election, seed: binaryValue(seed), members: members.map(memberOf), way, phone };
   need(file.seed?.length === 32);
   need(new Set(file.members.map(({ voter }) => voter)).size === members.length);
   return file;

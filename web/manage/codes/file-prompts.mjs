@@ -1,5 +1,5 @@
 // @ts-check
-// Asks for the passphrase of a new code file, or for a file to open. Both throw Stopped.
+// Asks for what a new code file needs, or for a file to open. Both throw Stopped.
 
 import { readCodeFile } from "../../lib/client/code-file.mjs";
 import { hex } from "../../lib/format/bytes.mjs";
@@ -10,17 +10,24 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { LockedFile, NewPassphrase } from "../parts/passphrase.mjs";
 import { prompt, Stopped } from "../parts/prompt.mjs";
+import { PhoneField } from "./phone.mjs";
 
 /** @import { Desk } from "../desk.mjs" */
 
-/** @param {Desk} desk */
-export function askForPassphrase(desk) {
+/** Returns the passphrase, and the telephone number for the letters. @param {Desk} desk */
+export function askAboutNewFile(desk) {
   const typed = new NewPassphrase();
+  const phone = new PhoneField(desk);
+  const onYes = () => {
+    const answers = { passphrase: typed.read(), phone: phone.value };
+    phone.form.clear();
+    return answers;
+  };
   return prompt(desk, {
     title: t("codes.make"),
-    content: (work) => html`<p>${t("codes.make.text")}</p>${typed.view(work)} ${safer()}`,
+    content: (work) => html`<p>${t("codes.make.text")}</p>${typed.view(work)} ${phone.view()} ${safer()}`,
     yes: t("codes.save"),
-    onYes: () => typed.read(),
+    onYes,
   });
 }
 

@@ -118,10 +118,10 @@ export class Keyring extends Component {
   /** The election gets the key only of a file that was read back. */
   async #make(file) {
     const { desk } = this;
-    const { askForFile, askForPassphrase, organiserKey } = await loadCodeTools();
+    const { askAboutNewFile, askForFile, organiserKey } = await loadCodeTools();
     const key = hex((await organiserKey(file.seed)).public);
-    const passphrase = await askForPassphrase(desk);
-    const save = () => this.#save(file, passphrase);
+    const { passphrase, phone } = await askAboutNewFile(desk);
+    const save = () => this.#save({ ...file, phone }, passphrase);
     await save();
     this.#open = await askForFile(desk, key, { passphrase, save });
     this.#unknown.clear();

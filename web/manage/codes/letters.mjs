@@ -12,7 +12,8 @@ import { screenTitle } from "../parts/frame.mjs";
 import { openFirst, someOf } from "../parts/names.mjs";
 import { Stopped } from "../parts/prompt.mjs";
 import { compared } from "./compared.mjs";
-import { savedNote } from "./notes.mjs";
+import { notePrinted, savedNote } from "./notes.mjs";
+import { PhoneField } from "./phone.mjs";
 import { printLetters, putLettersAway, saveForMerge } from "./printing.mjs";
 import { offerNewCode } from "./replacing.mjs";
 
@@ -28,6 +29,8 @@ export class Screen extends Component {
   #roll = null;
   /** `first` is the place of the first letter to print. `replaced` is the voter who has just got a new code. */
   #chosen = { kind: "invitation", first: "0", format: `${PAPER} left`, find: "", replaced: "" };
+  /** `#read` sets it, once the code file is open. @type {PhoneField | null} */
+  #phone = null;
   end = putLettersAway;
 
   get #isOver() {
@@ -41,6 +44,7 @@ export class Screen extends Component {
 
   async #read() {
     this.#roll = await compared(this.desk);
+    this.#phone = new PhoneField(this.desk);
   }
 
   #choose = this.desk.updating((change) => Object.assign(this.#chosen, change));
@@ -79,15 +83,22 @@ export class Screen extends Component {
     /** @type {[string, string][]} */
     const options = kinds.map(([value, { length: count }]) => [value, t(`letters.${value}`, { count })]);
     const buttons = radioButtons("letters", options, kind, (value) => this.#choose({ kind: value, first: "0" }));
-    const print = () => this.#print(ream, kind === "reminder" ? kind : "invitation");
+    const print = async () => {
+      const isPrinted = await this.#print(ream, kind === "reminder" ? kind : "invitation");
+      if (isPrinted && kind !== "late" && ream.at(-1) === wanted.at(-1)) notePrinted(desk.election);
+    };
+    const merge = async () => {
+      await saveForMerge(desk, await this.#current(wanted, kind));
+      if (kind !== "late") notePrinted(desk.election);
+    };
     return html`<section class="card">
       ${kinds.length > 1 ? html`<fieldset><legend>${t("letters.kind")}</legend>${buttons}</fieldset>` : nothing}
-      ${this.#paperMenu()} ${wanted.length > REAM ? this.#reamMenu(wanted.length) : nothing}
+      ${this.#phone?.view()} ${this.#paperMenu()} ${wanted.length > REAM ? this.#reamMenu(wanted.length) : nothing}
       ${unaddressed ? html`<p>${t("letters.unaddressed", { count: unaddressed })}</p>` : nothing}
       <p class="soft">${t("letters.secret")}</p>
       <div class="actions">
         ${button(t("letters.print", { count: ream.length }), { kind: "main", onClick: print })}
-        ${button(t("letters.merge"), { onClick: () => desk.try(async () => saveForMerge(desk, await this.#current(wanted, kind))) })}
+        ${button(t("letters.merge"), { onClick: () => desk.try(merge) })}
       </div>
     </section>`;
   }
@@ -118,9 +129,10 @@ export class Screen extends Component {
   /** @param {Holder[]} holders @param {"invitation" | "reminder" | "replacement"} kind */
   #print(holders, kind) {
     const [paper, window] = /** @type {["A4" | "Letter", "left" | "right"]} */ (this.#chosen.format.split(" "));
-    return this.desk.try(async () =>
-      printLetters(this.desk, await this.#current(holders, kind), { kind, paper, window }),
-    );
+    return this.desk.try(async () => {
+      await this.#phone?.save();
+      await printLetters(this.desk, await this.#current(holders, kind), { kind, paper, window });
+    });
   }
 
   /**

@@ -4,6 +4,7 @@ import { recoverFrom } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { keep, kept } from "../parts/keep.mjs";
 import { holdsTheOnlyKey } from "../parts/next.mjs";
 import { address } from "../parts/route.mjs";
 
@@ -30,12 +31,23 @@ export function outdatedNote(desk, onOpened) {
 /** What the organiser has to do about letters. */
 export const aboutLetters = (election) => t(election.first_round ? "codes.live.second" : "codes.live");
 
+/** Notes in this browser that the invitations were printed. No server learns of that. @param {{id: string}} election */
+export const notePrinted = ({ id }) => keep(`printed:${id}`, true);
+
+/** @param {{id: string}} election */
+export const arePrinted = ({ id }) => Boolean(kept(`printed:${id}`));
+
+/** Draws printing as the next step. @param {import("../desk.mjs").Desk} desk @param {number} count */
+export const lettersStep = ({ election }, count) =>
+  html`<h2>${t("dashboard.next.letters")}</h2><p class="soft">${aboutLetters(election)}</p>
+    <a class="button main" href=${address(election.id, "letters")}>${t("letters.print", { count })}</a>`;
+
 /** The way to the letters. @param {import("../desk.mjs").Desk} desk */
 export function lettersNote({ election, isObserver }) {
-  const { id, way, status, organiser_key: key, cast } = election;
+  const { id, status, organiser_key: key } = election;
   if (!key || isObserver || !["scheduled", "open"].includes(status)) return nothing;
   return html`<section class="card"><p>${aboutLetters(election)}</p>
-    <a class="button ${way === "code" && !cast ? "main" : ""}" href=${address(id, "letters")}>${t("codes.live.go")}</a></section>`;
+    <a class="button" href=${address(id, "letters")}>${t("codes.live.go")}</a></section>`;
 }
 
 /** By the election as it was read. @type {WeakMap<object, {isSeatOpen: boolean, advice?: () => unknown}>} */

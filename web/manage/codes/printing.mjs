@@ -27,7 +27,8 @@ async function batchOf(desk, holders) {
     await api.put(`/api/meetings/${meeting.id}/agenda/printed`);
   const call = election.nominations === "pending" ? await api.get(`/api/nominations/${election.id}/call`) : null;
   const nominateUntil = call && call.period !== "closed" ? call.closes_at : null;
-  return { election, branding, notice, nominateUntil, fingerprint: hex(madeBy), letters: holders.map(letter) };
+  const { phone } = await desk.codes.need();
+  return { election, branding, notice, nominateUntil, phone, fingerprint: hex(madeBy), letters: holders.map(letter) };
 }
 
 /**

@@ -3,7 +3,7 @@
 
 export { newCodeFile, writeCodeFile } from "../../lib/client/code-file.mjs";
 export { organiserKey } from "../../lib/format/codes.mjs";
-export { askForFile, askForPassphrase } from "./file-prompts.mjs";
+export { askAboutNewFile, askForFile } from "./file-prompts.mjs";
 export { correctInFile, giveCodes, withCodes } from "./giving.mjs";
 export { orderFor, ordersFor } from "./orders.mjs";
 export { offerNewCode, showCode } from "./replacing.mjs";

@@ -3,14 +3,14 @@
 
 import { api } from "../../ui/api.mjs";
 import { turnoutView } from "../../ui/charts/turnout.mjs";
-import { button, notice } from "../../ui/components.mjs";
+import { button } from "../../ui/components.mjs";
 import { menuButton } from "../../ui/controls.mjs";
 import { correctionList, replacementLabel, restoreNotice } from "../../ui/corrections.mjs";
-import { t } from "../../ui/i18n.mjs";
+import { parts, t } from "../../ui/i18n.mjs";
 import { oneAtATime } from "../../ui/live.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
-import { lettersNote } from "../codes/notes.mjs";
+import { arePrinted, lettersNote, lettersStep } from "../codes/notes.mjs";
 import { Component } from "../parts/component.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { eventsOf } from "../parts/events.mjs";
@@ -18,6 +18,7 @@ import { electionActions, screenTitle } from "../parts/frame.mjs";
 import { scheduleResultMail } from "../parts/invitations.mjs";
 import { Report } from "../parts/mail.mjs";
 import { awaitsTicks, hasEverybodyVoted, isPaused, isRunning, phaseOf } from "../parts/next.mjs";
+import { Sharing } from "../parts/sharing.mjs";
 import { mayDraft } from "../parts/stages.mjs";
 import { takesTurns } from "../parts/trustee-keys.mjs";
 import { heldCount, isCountHeld } from "../result/count-wait.mjs";
@@ -42,7 +43,7 @@ const waitsForTrustees = ({ status, trustees, count_waits_for: reason }) =>
 export class Screen extends Component {
   /** @type {import("../../ui/charts/turnout.mjs").Point[]} */
   #points = [];
-  /** The key of the message that says which mail was just ordered. */
+  /** The kind of mail that was just ordered. */
   #ordered = "";
   /** What the report of the mail and the quorums were read for. */
   #readFor = "";
@@ -54,6 +55,7 @@ export class Screen extends Component {
   reminders = new Reminders(this.desk);
   corrections = new Corrections(this.desk);
   deadline = new Deadline(this.desk);
+  sharing = new Sharing(this.desk);
 
   async load() {
     const { status, cast } = this.desk.election;
@@ -70,7 +72,7 @@ export class Screen extends Component {
   /** Reads the mail and the quorums again if votes, corrections or mail have moved. */
   async #refresh() {
     const { status, issued, cast, on_paper: onPaper, roll_size: roll, corrections } = this.desk.election;
-    const state = [status, issued, cast, onPaper, roll, corrections.length].join();
+    const state = [status, issued, cast, onPaper, roll, corrections.length, isPaused(this.desk.election)].join();
     if (state === this.#readFor && !this.mail.isStale) return;
     await Promise.all([this.mail.load(), this.quorums.load()]);
     this.#readFor = state;
@@ -139,10 +141,10 @@ export class Screen extends Component {
     return html`<div class="dashboard">
       ${screenTitle(desk, t(`live.${phaseOf(election)}`))} ${restoreNotice(election)}
       ${lostKeys(election)} ${waitsForTrustees(election) ? this.#trustees() : nothing} ${this.corrections.outcome()}
-      ${this.#ordered && isRunning(election) ? notice({ kind: "good", text: t(this.#ordered) }) : nothing} ${desk.problems()}
-      ${pausePanel(desk, () => this.deadline.dialog.open())}
+      ${this.#ordered && isRunning(election) ? this.mail.outcomeNotice(this.#ordered) : nothing} ${desk.problems()}
+      ${pausePanel(desk, this.mail, () => this.deadline.dialog.open())}
       <div class="with-side">
-        <div class="stack">${this.#turnout()} ${lettersNote(desk)}</div>
+        <div class="stack">${this.#turnout()} ${this.#unprinted ? nothing : lettersNote(desk)}</div>
         <div class="side stack">${this.#actions()}</div>
         ${report === nothing ? nothing : html`<section class="panel"><div>${report}</div></section>`}
       </div>
@@ -155,9 +157,28 @@ export class Screen extends Component {
     /** @param {unknown[]} views */
     const panel = (views) =>
       views.some((view) => view !== nothing) ? html`<div class="panel next">${views}</div>` : nothing;
-    return html`${panel([this.#nextStep(), this.#beforeTheStart()])}
+    return html`${panel([this.#unprinted ? lettersStep(this.desk, this.#unprinted) : nothing, this.#nextStep(), this.#beforeTheStart()])}
       ${panel([this.reminders.view(), this.corrections.view(), this.deadline.view()])}
-      ${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(this.desk)] })}`;
+      ${panel([this.#link()])} ${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(this.desk)] })}`;
+  }
+
+  /** How many letters wait to be printed. If a member has used a code, they were printed in another browser. */
+  get #unprinted() {
+    const { election, isObserver } = this.desk;
+    if (!election.organiser_key || isObserver || !isRunning(election) || isPaused(election)) return 0;
+    if (arePrinted(election) || hasEverybodyVoted(election)) return 0;
+    if (election.way !== "mail") return election.issued ? 0 : election.roll_size;
+    const holders = this.mail.unaddressed.filter(({ key }) => key);
+    return holders.some(({ status }) => status === "began") ? 0 : holders.length;
+  }
+
+  /** Draws the vote's link, for a newsletter or a chat. */
+  #link() {
+    const { election } = this.desk;
+    if (!isRunning(election)) return nothing;
+    const url = new URL(`/vote/#${election.id}`, document.baseURI).href;
+    return html`<p class="vote-link soft">${parts("live.link", { link: html`<a href=${url}>${url}</a><br />` })}</p>
+      ${this.sharing.view(() => url, { share: t("results.share"), copy: t("dashboard.copy") })}`;
   }
 
   #trustees() {
@@ -192,9 +213,9 @@ export class Screen extends Component {
     if (isObserver) return html`<p class="soft">${t("committee.observing")}</p>`;
     if (isPaused(election)) return nothing;
     if (hasEverybodyVoted(election)) return html`<p>${t("live.everybody")}</p> ${this.deadline.closeButton("main")}`;
-    if (!desk.mails) return nothing;
+    if (!desk.mails || this.mail.unaddressed.length === election.roll_size) return nothing;
     if (!this.mail.count({ kind: "invitation" })) return this.#mailButton("invitation");
-    return election.status === "open" ? this.#mailButton("reminder") : nothing;
+    return election.status === "open" && !this.#unprinted ? this.#mailButton("reminder") : nothing;
   }
 
   /** @param {"invitation" | "reminder"} kind */
@@ -204,11 +225,12 @@ export class Screen extends Component {
       desk.try(async () => {
         await this.mail.order(kind);
         if (kind === "invitation") await scheduleResultMail(desk.path, desk.election).then(() => this.deadline.load());
-        this.#ordered = `live.${kind}.done`;
+        this.#ordered = kind;
       });
     const step = { yes: t(`live.${kind}`), text: t(`live.${kind}.text`), mail: { kind }, onYes };
-    return html`<h2>${t(`dashboard.next.${kind}`)}</h2>
-      ${button(step.yes, { kind: "main", onClick: () => confirmStep(desk, step) })}`;
+    const onClick = () => confirmStep(desk, step);
+    if (this.#unprinted) return button(step.yes, { onClick });
+    return html`<h2>${t(`dashboard.next.${kind}`)}</h2> ${button(step.yes, { kind: "main", onClick })}`;
   }
 
   #beforeTheStart() {

@@ -10,7 +10,10 @@ import { act } from "../codes/acts.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { isPaused, votesIn } from "../parts/next.mjs";
 
-/** @import { Desk, Election } from "../desk.mjs" */
+/**
+ * @import { Desk, Election } from "../desk.mjs"
+ * @import { Report } from "../parts/mail.mjs"
+ */
 
 const RETURN_MS = 86_400_000;
 
@@ -29,10 +32,10 @@ function list(sentences) {
   return items.length ? html`<ul>${items}</ul>` : nothing;
 }
 
-/** @param {Desk} desk @param {() => void} moveDeadline Opens the form for that. */
-export function pausePanel(desk, moveDeadline) {
+/** @param {Desk} desk @param {Report} mail @param {() => void} moveDeadline Opens the form for that. */
+export function pausePanel(desk, mail, moveDeadline) {
   const { election, isObserver } = desk;
-  if (!isPaused(election)) return resumedNotice(election);
+  if (!isPaused(election)) return resumedNotice(election, mail);
   const periods = (election.pause?.lost_periods ?? []).map(({ since, until }) =>
     t("pause.lost", { since: moment(since, election), until: moment(until, election) }),
   );
@@ -46,11 +49,11 @@ export function pausePanel(desk, moveDeadline) {
   return html`${warning}<section class="panel pause">${choices(desk, moveDeadline)}</section>`;
 }
 
-/** @param {Election} election */
-function resumedNotice(election) {
+/** @param {Election} election @param {Report} mail */
+function resumedNotice(election, mail) {
   const until = election.status === "open" && earliestClose(election);
   if (!until) return nothing;
-  const told = t(election.way === "code" ? "pause.resumed.letters" : "pause.resumed.mailed");
+  const told = mail.count({ kind: "resumption" }) ? mail.outcome("resumption") : t("pause.resumed.letters");
   return notice({
     kind: "good",
     title: t("pause.resumed"),

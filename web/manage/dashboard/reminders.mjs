@@ -1,11 +1,11 @@
 // @ts-check
-// Reminders that go out at chosen times, and the link for whoever reminds people herself.
+// Reminders that go out at chosen times.
 
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
-import { moment, parts, t } from "../../ui/i18n.mjs";
-import { copyText, html, nothing } from "../../ui/page.mjs";
+import { moment, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 import { fromField, isSkipped, toField } from "../parts/clock.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { Dialog } from "../parts/dialog.mjs";
@@ -17,8 +17,6 @@ const DAY_MS = 86_400_000;
 export class Reminders {
   /** @type {string[]} */
   #times = [];
-  /** The key of the message that says whether the link was copied. */
-  #copied = "";
 
   /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk) {
@@ -41,16 +39,11 @@ export class Reminders {
 
   view() {
     const { election, isObserver, mails } = this.desk;
-    if (!isRunning(election)) return nothing;
-    const url = new URL(`/vote/#${election.id}`, document.baseURI).href;
-    const [count, mayPlan] = [this.#planned.length, mails && !isObserver];
-    const label = t(mayPlan ? "remind" : "dashboard.share");
-    const hint = count ? t("remind.planned", { count }) : mayPlan && t("remind.about");
-    const content = html`${mayPlan ? this.#planning() : nothing}
-      <p class="under lines">${parts("live.link", { link: html`<a href=${url}>${url}</a><br />` })}</p>
-      ${button(t("dashboard.copy"), { onClick: () => this.#copy(url) })}
-      <span role="status">${this.#copied && t(this.#copied)}</span>`;
-    return html`<div>${this.dialog.button(label)}${hint ? html`<p class="hint">${hint}</p>` : nothing}${this.dialog.view(label, content)}</div>`;
+    if (!isRunning(election) || !mails) return nothing;
+    const count = this.#planned.length;
+    const hint = count ? html`<p class="hint">${t("remind.planned", { count })}</p>` : nothing;
+    if (isObserver) return hint;
+    return html`<div>${this.dialog.button(t("remind"))}${hint}${this.dialog.view(t("remind"), this.#planning())}</div>`;
   }
 
   #planning() {
@@ -81,11 +74,5 @@ export class Reminders {
       await this.load();
       this.#times = (await api.post(`${this.desk.path}/reminders`, { times: change(this.#planned) })).times;
     });
-  }
-
-  /** @param {string} url */
-  async #copy(url) {
-    this.#copied = (await copyText(url)) ? "dashboard.copied" : "dashboard.copy.refused";
-    this.desk.page.update();
   }
 }

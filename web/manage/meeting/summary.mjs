@@ -112,8 +112,7 @@ export class Screen extends Component {
     const readers = { ...readersRow({ ...desk.draft, contests }), screen: "meeting" };
     rows.push(this.#dateRow(), this.#quorumRow(), this.#secrecyRow(), readers, documentsRow(desk));
     if (this.#canMail) {
-      const count = this.#invitations;
-      const text = count ? t("chair.invited", { count }) : t("chair.invited.not");
+      const text = this.#invitations ? this.mail.outcome("invitation") : t("chair.invited.not");
       rows.push({ screen: "invite", label: t("stage.invite"), text, action: t("chair.view") });
     }
     if (this.#has("letters") && !this.#hasOnlyLetters) rows.push(letters);

@@ -29,6 +29,8 @@ export class Minutes {
   #language = "";
   /** Whether to list who was at a meeting. Null leaves that to the node. @type {boolean | null} */
   attendance = null;
+  /** Called before they are printed, for a screen that can print something else too. */
+  onPrint = () => {};
 
   /** @param {import("../desk.mjs").Desk} desk @param {import("../parts/autosave.mjs").Autosave[]} notes Those of a meeting. */
   constructor(desk, ...notes) {
@@ -86,6 +88,7 @@ export class Minutes {
 
   /** @param {boolean} wantsNames */
   async #printFresh(wantsNames) {
+    this.onPrint();
     if (await this.desk.try(() => this.#complete(wantsNames))) setTimeout(print);
   }
 

@@ -67,5 +67,5 @@ export async function mailForm(desk) {
   const view = () => html`<p class="lead">${t("nominations.mail.text", { count })}</p>
     ${kinds.length > 1 ? radios(form, "kind", "nominations.kind", kinds) : nothing} ${previews[kinds.indexOf(form.values.kind)].view()}`;
   const run = () => api.post(`/api/nominations/${id}/mail`, form.values);
-  return { title: "mail", form, view, actions: [{ label: "mail.send", run, done: "mailed" }] };
+  return { title: "mail", form, view, actions: [{ label: "mail.send", run, mails: () => form.values.kind }] };
 }

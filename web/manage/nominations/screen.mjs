@@ -11,6 +11,7 @@ import { Minutes } from "../minutes/minutes.mjs";
 import { Component } from "../parts/component.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { screenTitle } from "../parts/frame.mjs";
+import { Report } from "../parts/mail.mjs";
 import { lacksCandidates, needsNoVote } from "../parts/next.mjs";
 import { Stopped } from "../parts/prompt.mjs";
 import { address } from "../parts/route.mjs";
@@ -24,9 +25,9 @@ import { verdictForm } from "./verdict-form.mjs";
 
 /**
  * `title`, `label` and `done` name messages. An action `opens` a form, or has work to `run`, which may return the next
- * `Opener`.
+ * `Opener`. If it mails the roll, `mails` returns the kind of that mail.
  * @typedef {import("#api").Schemas["NominationList"]} List
- * @typedef {{label: string, opens?: Opener, run?: () => Promise<unknown>, done?: string, isSecondary?: boolean}} Action
+ * @typedef {{label: string, opens?: Opener, run?: () => Promise<unknown>, done?: string, mails?: () => string, isSecondary?: boolean}} Action
  * @typedef {{title: string, form: import("../parts/form.mjs").Form<any>, view: () => unknown, actions: Action[]}} Step
  * @typedef {(desk: import("../desk.mjs").Desk, list: List) => Step | null | Promise<Step | null>} Opener
  */
@@ -37,6 +38,9 @@ export class Screen extends Component {
   /** The form that is open. @type {(Step & {opener: Opener}) | null} */
   #step = null;
   #done = "";
+  /** The kind of mail that the last action has ordered. */
+  #mailed = "";
+  #mail = new Report(this.desk);
   #hasPositions = false;
   /** What became of copying the link. */
   #copyStatus = "";
@@ -53,7 +57,12 @@ export class Screen extends Component {
     await this.#read();
     // Only while nothing waits for a decision: rows must not move under the reader's finger.
     const look = async () => (this.#list && !waiting(this.#list).length ? api.get(this.path) : null);
-    this.end = this.desk.watch(look, (/** @type {List} */ list) => (this.#list = list));
+    const lookAtMail = async () => this.#mailed && this.#mail.isStale && this.#mail.load().then(() => true);
+    const ends = [
+      this.desk.watch(look, (/** @type {List} */ list) => (this.#list = list)),
+      this.desk.watch(lookAtMail),
+    ];
+    this.end = () => ends.forEach((end) => void end());
   }
 
   /** @param {Opener} [opener] */
@@ -83,14 +92,18 @@ export class Screen extends Component {
   }
 
   /** @param {Action} action */
-  async #act({ opens, run, done = "saved" }) {
+  async #act({ opens, run, mails, done = "saved" }) {
     const isDone = await this.desk.try(async () => {
       this.#done = "";
+      this.#mailed = "";
       if (!run) return this.#open(opens);
+      const kind = mails?.() ?? "";
       const next = await run().catch((error) => this.#refused(error));
       this.#step?.form.clear();
       await this.desk.reload();
       await this.#read(typeof next === "function" ? /** @type {Opener} */ (next) : undefined);
+      if (kind) await this.#mail.load();
+      this.#mailed = kind;
       this.#done = done;
     });
     if (isDone) this.desk.page.turn();
@@ -114,7 +127,7 @@ export class Screen extends Component {
 
   view() {
     const [list, { election, meeting }] = [this.#list, this.desk];
-    const done = this.#done ? notice({ kind: "good", text: t(`nominations.${this.#done}`) }) : nothing;
+    const done = this.#outcome();
     if (this.#step) return this.#stepView(this.#step, done);
     const open = (/** @type {string} */ id) => this.#act({ label: "", opens: verdictForm(id, this.#mayChange) });
     const mayConclude =
@@ -132,6 +145,12 @@ export class Screen extends Component {
         ${list && !this.desk.isObserver ? this.#settings(list) : nothing}
       </div>
       ${this.#minutes?.view() ?? nothing}`;
+  }
+
+  /** Says what the last action has done. */
+  #outcome() {
+    if (this.#mailed) return this.#mail.outcomeNotice(this.#mailed);
+    return this.#done ? notice({ kind: "good", text: t(`nominations.${this.#done}`) }) : nothing;
   }
 
   /** @param {Step} step @param {unknown} done */

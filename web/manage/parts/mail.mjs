@@ -6,6 +6,8 @@ import { button, notice, table } from "../../ui/components.mjs";
 import { locale, moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "./component.mjs";
+import { someOf } from "./names.mjs";
+import { wholeRoll } from "./roll-pages.mjs";
 
 const KINDS = [
   "invitation",
@@ -22,9 +24,12 @@ const KINDS = [
 ];
 /** The kinds that go out again with each order. */
 const REPEATED = ["reminder", "dates", "notice", "decision", "conclusion", "resumption"];
+/** The kinds that do not go to the whole roll, so that nobody is missed. */
+const UNASKED = ["issued", "release"];
 const STATES = ["sent", "queued", "sending", "deferred", "bounced", "unknown"];
 const LOST = ["bounced", "unknown"];
 const MOVING = ["queued", "sending"];
+const WAITING = [...MOVING, "deferred"];
 const LISTED = 50;
 const HOUR_S = 3600;
 /** The server reads returned mail once a minute. */
@@ -44,6 +49,16 @@ function reasonText({ blame, reason }) {
   const words = t(`mail.blame.${blame}`);
   return reason ? `${words} (${reason})` : words;
 }
+
+/** Adds up the mails that have all of the `wanted` values. @param {import("#api").Schemas["MailCount"][]} counts */
+export function mailCount(counts, wanted) {
+  const fits = (one) => Object.entries(wanted).every(([name, value]) => [value].flat().includes(one[name]));
+  return counts.filter(fits).reduce((sum, { count }) => sum + count, 0);
+}
+
+/** Returns the sentence that names voters without an address, or "" if there are none. */
+const unaddressedSentence = (voters) =>
+  voters.length ? t("mail.unaddressed", { count: voters.length, names: someOf(voters) }) : "";
 
 /** How long the invitations take, and whether that leaves voters enough time. */
 export class Forecast extends Component {
@@ -105,21 +120,36 @@ export class Forecast extends Component {
 /** What became of the mail. */
 export class Report extends Component {
   #counts = [];
+  #sentEarlier = [];
   #lost = [];
-  #isSentAgain = false;
+  /** How many failed mails are being sent again; null unless that was just asked for. */
+  #retried = null;
+  /** The size of the roll when `unaddressed` was read. */
+  #rollSize = 0;
+  /** The voters who have no email address, where the others are mailed. @type {import("#api").Schemas["VoterView"][]} */
+  unaddressed = [];
   #loadedAt = 0;
   forecast = new Forecast(this.desk);
 
   async load() {
-    const lists = await Promise.all(
-      LOST.map((state) => api.get(`${this.desk.path}/mail?state=${state}&limit=${LISTED}`)),
-    );
+    const reading = LOST.map((state) => api.get(`${this.desk.path}/mail?state=${state}&limit=${LISTED}`));
+    const isRollKnown = this.#rollSize === this.desk.election.roll_size;
+    const [lists] = await Promise.all([Promise.all(reading), isRollKnown || this.#readUnaddressed()]);
     const lostBefore = this.#lostCount;
     this.#loadedAt = Date.now();
     this.#counts = lists[0].counts;
+    this.#sentEarlier = lists[0].sent_earlier ?? [];
     this.#lost = lists.flatMap(({ mail }) => mail);
-    if (this.#lostCount > lostBefore) this.#isSentAgain = false;
+    if (this.#lostCount > lostBefore) this.#retried = null;
     if (this.#isUnsettled || this.#lost.length) await this.forecast.load();
+  }
+
+  async #readUnaddressed() {
+    const { desk } = this;
+    const size = desk.election.roll_size;
+    const voters = desk.mails ? await wholeRoll(desk, { has_email: "no" }) : [];
+    this.unaddressed = voters.filter(({ erased }) => !erased);
+    this.#rollSize = size;
   }
 
   /** Reads it, and again whenever it may have changed. Returns what ends that. */
@@ -129,7 +159,7 @@ export class Report extends Component {
   }
 
   get isMoving() {
-    return MOVING.some((state) => this.count({ state }));
+    return this.count({ state: MOVING }) > 0;
   }
 
   /** Whether mail may have left or come back since it was read. */
@@ -138,22 +168,57 @@ export class Report extends Component {
   }
 
   get #lostCount() {
-    return LOST.reduce((sum, state) => sum + this.count({ state }), 0);
+    return this.count({ state: LOST });
   }
 
   get #isUnsettled() {
     return this.isMoving || this.forecast.isBlocked;
   }
 
-  /** How many mails are of this `kind`, or in this `state`, or both. */
+  /** How many mails are of this `kind`, or in this `state`, or both. A list stands for any of its values. */
   count(wanted) {
-    const fits = (one) => Object.entries(wanted).every(([name, value]) => one[name] === value);
-    return this.#counts.filter(fits).reduce((sum, { count }) => sum + count, 0);
+    return mailCount(this.#counts, wanted);
+  }
+
+  /** Says how many mails the latest order of this kind has sent, and who got none. */
+  outcome(kind) {
+    const sent = this.count({ kind, state: "sent" }) - mailCount(this.#sentEarlier, { kind });
+    const waiting = this.count({ kind, state: WAITING });
+    const lost = this.count({ kind, state: LOST });
+    const names = someOf(
+      this.#lost.filter((mail) => mail.kind === kind),
+      (mail) => labelOf(mail) || t("named.erased"),
+    );
+    const sentences = [
+      sent > 0 && t("mail.sent", { count: sent }),
+      waiting > 0 && t("mail.waiting", { count: waiting }),
+      sent <= 0 && !waiting && t("mail.none"),
+      lost > 0 && t("mail.failed", { count: lost, names }),
+      unaddressedSentence(this.#missedBy(kind)),
+    ];
+    return sentences.filter(Boolean).join(" ");
+  }
+
+  /** Draws that outcome, in amber if somebody got nothing. */
+  outcomeNotice(kind) {
+    const isComplete = !this.count({ kind, state: LOST }) && !this.#missedBy(kind).length;
+    return notice({ kind: isComplete ? "good" : "warn", title: t(`live.mail.${kind}`), text: this.outcome(kind) });
+  }
+
+  /** Returns those who would get this kind of mail if they had an address. */
+  #missedBy(kind) {
+    return this.unaddressed.filter(({ status }) => kind !== "reminder" || status !== "began");
+  }
+
+  /** Names the voters whom no mail reaches. */
+  unaddressedView() {
+    return this.unaddressed.length ? html`<p>${unaddressedSentence(this.unaddressed)}</p>` : nothing;
   }
 
   /** Mails the roll. Throws Refused, NoAnswer. */
   async order(kind) {
     await api.post(`${this.desk.path}/mail`, { kind });
+    await this.#readUnaddressed();
     await this.load();
   }
 
@@ -167,6 +232,7 @@ export class Report extends Component {
     ];
     const rows = kinds.map((kind) => [t(`live.mail.${kind}`), ...states.map((state) => this.count({ kind, state }))]);
     return html`${table({ caption: t("live.mail.caption"), columns, rows })}
+      ${kinds.every((kind) => UNASKED.includes(kind)) ? nothing : this.unaddressedView()}
       ${kinds.some((kind) => REPEATED.includes(kind)) ? html`<p class="soft">${t("mail.latest_only")}</p>` : nothing}
       ${states.includes("sent") ? html`<p class="soft">${t("mail.sent.means")}</p>` : nothing}
       ${this.#isUnsettled ? this.forecast.during() : nothing} ${this.#lostView()}`;
@@ -174,7 +240,7 @@ export class Report extends Component {
 
   #lostView() {
     const count = this.#lostCount;
-    const again = this.#isSentAgain ? notice({ text: t("mail.again.done") }) : nothing;
+    const again = this.#retried === null ? nothing : notice({ text: t("mail.again.done", { count: this.#retried }) });
     if (!count) return again;
     const rows = this.#lost.map((mail) => [
       labelOf(mail) || t("named.erased"),
@@ -196,9 +262,11 @@ export class Report extends Component {
 
   #again() {
     return this.desk.try(async () => {
-      await api.post(`${this.desk.path}/mail/again`, {});
       await this.load();
-      this.#isSentAgain = true;
+      const lostBefore = this.#lostCount;
+      const { counts } = await api.post(`${this.desk.path}/mail/again`, {});
+      await this.load();
+      this.#retried = Math.max(0, lostBefore - mailCount(counts, { state: LOST }));
     });
   }
 }

@@ -11,6 +11,7 @@ import { Component } from "../parts/component.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { electionActions, screenTitle } from "../parts/frame.mjs";
 import { Report } from "../parts/mail.mjs";
+import { Announcement } from "./announcement.mjs";
 import { nextStep } from "./next-step.mjs";
 import { Rulings } from "./rulings.mjs";
 import { Verdicts } from "./verdicts.mjs";
@@ -21,10 +22,18 @@ export class Screen extends Component {
   #mail = new Report(this.desk);
   #verdicts = new Verdicts(this.desk);
   #minutes = new Minutes(this.desk);
+  #announcement = new Announcement(this.desk, this.#mail, this.#minutes);
   #rulings = new Rulings(this.desk, () => this.#read().then(() => this.#minutes.refreshSoon()));
 
   async load() {
-    await Promise.all([this.#read(), this.#minutes.load(), this.#mail.load()]);
+    await this.#readAll();
+    this.end = await this.#mail.follow();
+  }
+
+  end = () => {};
+
+  async #readAll() {
+    await Promise.all([this.#read(), this.#minutes.load()]);
   }
 
   async #read() {
@@ -54,6 +63,7 @@ export class Screen extends Component {
     const results = this.#results;
     const ofMinutes = [
       this.#step !== "print" && { label: t("results.print"), onClick: this.#minutes.print },
+      desk.election.concluded && this.#announcement.menuItem,
       ...this.#minutes.menuItems,
     ];
     const tellAgain = this.#canTell && this.#isTold && { label: t("results.members.again"), onClick: this.#tell };
@@ -64,13 +74,13 @@ export class Screen extends Component {
         <div class="with-side">
           ${this.#verdicts.view(results)}
           <div class="side stack">
-            ${this.#nextStep()} ${desk.problems()}
+            ${this.#nextStep()} ${desk.election.concluded ? this.#announcement.panel(results, this.#isTold ? "conclusion" : "") : nothing} ${desk.problems()}
             ${menuButton({ id: "more", label: t("menu.more"), groups })}
           </div>
         </div>
         ${hasLostMail ? this.#mail.view() : nothing} ${this.#rulings.dialogView(results, desk.election)}
       </div>
-      ${this.#minutes.view()}`;
+      ${this.#announcement.paper(results)}`;
   }
 
   #nextStep() {
@@ -100,7 +110,7 @@ export class Screen extends Component {
     const { version } = desk.election;
     const reread = async () => {
       await desk.reload();
-      await this.load();
+      await this.#readAll();
     };
     const conclude = () => api.post(`${desk.path}/conclude`, { version }).then(reread);
     const onYes = () => desk.tryOrReread(conclude, reread);

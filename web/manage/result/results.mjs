@@ -18,6 +18,7 @@ import { eventsOf } from "../parts/events.mjs";
 import { electionActions } from "../parts/frame.mjs";
 import { Report } from "../parts/mail.mjs";
 import { namedVotesOf, whoVotedHow } from "../questions/naming.mjs";
+import { Announcement } from "./announcement.mjs";
 import { leavesSeatOpen } from "./copy.mjs";
 import { Downloads } from "./downloads.mjs";
 import { GivingUp, lostKeys } from "./giving-up.mjs";
@@ -34,10 +35,13 @@ export class Screen extends Component {
   /** @type {Awaited<ReturnType<typeof namedVotesOf>>} */
   #namedVotes = null;
   #isMailOutdated = false;
+  #stopWatchingMail = () => {};
+  #stopListening = () => {};
   #mail = new Report(this.desk);
   #delivery = new Dialog(this.desk, "delivery");
   #verdicts = new Verdicts(this.desk);
   #minutes = new Minutes(this.desk);
+  #announcement = new Announcement(this.desk, this.#mail, this.#minutes);
   #downloads = new Downloads(this.desk);
   #givingUp = new GivingUp(this.desk);
   #rulings = new Rulings(this.desk, () => this.#read().then(() => this.#minutes.refreshSoon()));
@@ -49,6 +53,8 @@ export class Screen extends Component {
 
   async load() {
     await this.#read();
+    const lookAtMail = async () => this.#mail.isStale && this.#mail.load().then(() => true);
+    this.#stopWatchingMail = this.desk.watch(lookAtMail);
     if (!this.#results.tally && this.desk.election.status !== "cancelled") this.#listen();
   }
 
@@ -70,7 +76,7 @@ export class Screen extends Component {
     const events = eventsOf(desk.path);
     let isListening = true;
     let failure = "";
-    this.end = () => {
+    this.#stopListening = () => {
       isListening = false;
       events.close();
     };
@@ -78,7 +84,7 @@ export class Screen extends Component {
       try {
         if (isListening) await desk.reload();
         if (isListening) await this.#read();
-        if (this.#results.tally) this.end();
+        if (this.#results.tally) this.#stopListening();
         desk.dismiss(failure);
       } catch (error) {
         if (isListening) failure = desk.report(error).text;
@@ -88,7 +94,10 @@ export class Screen extends Component {
     for (const name of ["status", "keys", "counting"]) events.addEventListener(name, look);
   }
 
-  end() {}
+  end() {
+    this.#stopListening();
+    this.#stopWatchingMail();
+  }
 
   view() {
     const { desk } = this;
@@ -101,7 +110,7 @@ export class Screen extends Component {
         <div class="with-side">
           <div class="stack">${this.#verdicts.view(results)} ${whoVotedHow(desk, results, this.#namedVotes)}</div>
           <div class="side stack">
-            ${this.#nextStep()} ${desk.problems()} ${this.#menu()}
+            ${this.#nextStep()} ${this.#announcement.panel(results, this.#toldBy)} ${desk.problems()} ${this.#menu()}
           </div>
         </div>
         <div class="result-notes">
@@ -112,7 +121,7 @@ export class Screen extends Component {
         ${desk.election.meeting ? nothing : this.#minutes.remarks.dialogView([{ id: desk.election.id, results }])}
         ${this.#delivery.view(t("results.delivery"), this.#mail.view())}
       </div>
-      ${this.#minutes.view()}
+      ${this.#announcement.paper(results)}
     `;
   }
 
@@ -131,8 +140,15 @@ export class Screen extends Component {
     return this.#mail.count({ kind: "result" }) > 0 && !this.#isMailOutdated;
   }
 
+  /** The kind of mail that has told the voters the present result; "" if none has. */
+  get #toldBy() {
+    if (!this.#isTold) return "";
+    return this.#mail.count({ kind: "decision" }) ? "decision" : "result";
+  }
+
   get #canTell() {
-    return this.desk.mails && !this.desk.isObserver && !this.#isTold;
+    const { mails, isObserver, election } = this.desk;
+    return mails && !isObserver && !this.#isTold && this.#mail.unaddressed.length < election.roll_size;
   }
 
   /** What is most urgent. */
@@ -156,13 +172,8 @@ export class Screen extends Component {
       case "tell":
         return nextStep(t("results.next.tell"), t("results.next.tell.text"), main("results.tell", this.#tell));
       default:
-        return nextStep(t("results.next.print"), this.#mailStatus(), main("results.print", this.#minutes.print));
+        return nextStep(t("results.next.print"), "", main("results.print", this.#minutes.print));
     }
-  }
-
-  #mailStatus() {
-    if (!this.#isTold) return "";
-    return html`<span role="status">${t(this.#mail.isMoving ? "results.told" : "results.mailed")}</span>`;
   }
 
   /** Warns of result mails that did not arrive. */
@@ -179,6 +190,7 @@ export class Screen extends Component {
       [
         step !== "tell" && this.#canTell && { label: t("results.tell"), onClick: this.#tell },
         step !== "print" && { label: t("results.print"), onClick: this.#minutes.print },
+        this.#announcement.menuItem,
         !meeting && this.#minutes.remarks.menuItem,
         ...this.#minutes.menuItems,
         step !== "ruling" && this.#rulings.menuItem(this.#results),

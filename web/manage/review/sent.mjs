@@ -33,7 +33,7 @@ export class Screen extends Component {
         ${isDone ? html`<span class="done-mark" aria-hidden="true">✓</span>` : nothing}
         <h1 aria-live="polite">${heading}</h1>
         ${mail.isMoving ? html`${progress({ label: t("simple.sending.count", { sent, total }), value: sent, max: total })}${mail.forecast.during()}` : nothing}
-        ${mail.isMoving || isDone ? nothing : mail.view()} ${this.desk.problems()}
+        ${mail.isMoving || isDone ? mail.unaddressedView() : mail.view()} ${this.desk.problems()}
         <p>${closes ? t(next, { time: moment(closes) }) : t("open.byhand")}</p>
         <a class="button main" href=${address(id, "live")}>${t("simple.follow")}</a>
       </div>

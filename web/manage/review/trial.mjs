@@ -13,6 +13,7 @@ import { bodyOf } from "../contests/draft.mjs";
 import { Component } from "../parts/component.mjs";
 import { Form } from "../parts/form.mjs";
 import { IN_TAB } from "../parts/keep.mjs";
+import { mailCount } from "../parts/mail.mjs";
 import { address } from "../parts/route.mjs";
 import { WholeBallot } from "../questions/whole-ballot.mjs";
 
@@ -34,6 +35,7 @@ const forFew = (question, voters) => ({
 
 export class Trial extends Component {
   #copy = "";
+  #invitations = 0;
   #cast = false;
   #isMissing = false;
   ballot = new WholeBallot(this.desk);
@@ -81,7 +83,7 @@ export class Trial extends Component {
 
   /** @param {Question[]} questions */
   #colleagues(questions) {
-    const done = html`${t("try.copy.done")} <a href=${address(this.#copy, "live")}>${t("try.copy.see")}</a>`;
+    const done = html`${t("try.copy.done", { count: this.#invitations })} <a href=${address(this.#copy, "live")}>${t("try.copy.see")}</a>`;
     const emails = this.form.field("colleagues", {
       label: t("try.copy.emails"),
       hint: t("try.copy.hint"),
@@ -124,7 +126,8 @@ export class Trial extends Component {
     });
     await api.post(`/api/elections/${id}/roll`, { voters: emails.map((email) => ({ email })) });
     await api.post(`/api/elections/${id}/open`, {});
-    await api.post(`/api/elections/${id}/mail`, { kind: "invitation" });
+    const { counts } = await api.post(`/api/elections/${id}/mail`, { kind: "invitation" });
+    this.#invitations = mailCount(counts, { kind: "invitation" });
     this.#copy = id;
     this.form.clear();
   }

@@ -6,6 +6,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { isCarried } from "../parts/keep.mjs";
+import { Report } from "../parts/mail.mjs";
 import { LastList } from "./last-list.mjs";
 import { ListField } from "./list-field.mjs";
 import { RollComparison } from "./roll-comparison.mjs";
@@ -154,7 +155,7 @@ export class ListUpload {
       }
       list.fill("");
       this.#isAskedFor = false;
-      this.#result = outcome(sent, withheld, leftOutSentences(result));
+      this.#result = outcome(sent, withheld, leftOutSentences(result), await invitationsAfter(desk, sent));
       await this.onChanged();
     });
     this.#isSending = false;
@@ -165,18 +166,32 @@ export class ListUpload {
 }
 
 /**
+ * Says what became of the invitations, if any were sent. The voters are added even if that cannot be read.
+ * @param {import("../desk.mjs").Desk} desk @param {import("./roll-sending.mjs").Sent} sent
+ */
+async function invitationsAfter(desk, { isInvited }) {
+  if (!isInvited) return "";
+  const mail = new Report(desk);
+  return mail.load().then(
+    () => t("voters.invited", { outcome: mail.outcome("invitation") }),
+    () => "",
+  );
+}
+
+/**
  * @param {import("./roll-sending.mjs").Sent} sent
  * @param {number} withheld How many rows the comparison has left out.
  * @param {string} leftOut What the table has left out.
+ * @param {string} invitations
  */
-function outcome({ accepted, already, changed, removed, isInvited }, withheld, leftOut) {
+function outcome({ accepted, already, changed, removed }, withheld, leftOut, invitations) {
   const isReplaced = changed + removed > 0;
   const text = sentences([
     isReplaced && t("compare.done.text", { added: accepted, changed, removed }),
     !isReplaced && already > 0 && t("voters.already", { count: already }),
     !isReplaced && withheld > 0 && t("compare.withheld", { count: withheld }),
     leftOut,
-    isInvited && t("voters.invited"),
+    invitations,
   ]);
   return notice({ kind: "good", title: isReplaced ? t("compare.done") : t("voters.sent", { count: accepted }), text });
 }
