@@ -66,7 +66,7 @@ async def test_a_reminder_is_removed(console, committee):
     async with console.at(f"{vote.id}/live") as sue:
         await sue.page.click("#open-reminders")
         await confirm(sue.page, "Remove")
-        await says(sue.page, "Or share the link yourself")
+        await expect(sue.page.locator("#reminders .people")).to_have_count(0)
     assert (await vote.get("/reminders"))["times"] == []
 
 

@@ -32,7 +32,7 @@ async def test_the_console_blames_the_sender_and_not_the_addresses(club: Club, c
         assert "Correct these addresses" not in await page.inner_text("main")
         await look(page, "mail-block")
         await page.get_by_role("button", name="Send again to all of them").click()
-        confirmation = page.get_by_text("They are being sent again")
+        confirmation = page.get_by_text("Emails that are being sent again")
         await expect(confirmation).to_be_visible()
         counts[0]["count"] = len(lost) + 1
         await expect(confirmation).to_be_hidden()
