@@ -344,4 +344,4 @@ async def test_the_console_says_how_many_mails_did_not_arrive_though_it_lists_on
         assert "The first 50 of 200" in await sue.page.inner_text("main")
         assert "took the mail, not that it arrived" in await sue.page.inner_text("main")
         await sue.page.press("button:has-text('Send again to all')", "Enter")
-        await sue.page.wait_for_selector("text=They are being sent again")
+        await sue.page.wait_for_selector("text=Emails that are being sent again")
