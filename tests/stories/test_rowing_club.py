@@ -136,8 +136,9 @@ class Club:
             await press(page, "Open the code file")
             await self.code_file.open(page)
             letters = await console.printed(page, "Print 3 letters", self.stage.folder / "letters.pdf")
-        greeted = {re.findall(r"Hello (.+?),", sheet)[0]: re.findall(CODE, sheet)[0] for sheet in letters}
-        assert len(letters) == 3 and set(greeted) == {"Gül Haddad", "Finn Rossi", "Eva Dubois"}
+        assert ["This wording is put to the vote" in sheet for sheet in letters] == [False, True] * 3
+        greeted = {re.findall(r"Hello (.+?),", sheet)[0]: re.findall(CODE, sheet)[0] for sheet in letters[::2]}
+        assert set(greeted) == {"Gül Haddad", "Finn Rossi", "Eva Dubois"}
         self.codes = list(greeted.values())
 
     async def anna_reviews_on_her_phone_loses_it_and_votes_on_a_laptop(self) -> None:

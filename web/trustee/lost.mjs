@@ -40,6 +40,6 @@ function keptDialog(saveAgain) {
     ask("lost");
   };
   const text = html`<p>${t("trustee.kept.text")}</p><p>${linkButton(t("trustee.kept.locked"), goOn)}</p>`;
-  const labels = { title: t("trustee.kept"), yes: t("trustee.kept.save"), no: t("trustee.cancel") };
+  const labels = { title: t("trustee.kept"), yes: t("trustee.kept.save"), no: t("trustee.lost.no") };
   return dialog({ id: "kept", text, ...labels, onYes: saveAgain });
 }
