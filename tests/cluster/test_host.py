@@ -199,7 +199,7 @@ async def a_servers_life(outside: Outside, old: Machine, new: Machine) -> None:
     restored = new.ballot_host("restore", str(copied), typed=f"{key}\ny\n")
     assert restored.index("Without --pause") < restored.index("Is the old server gone")
     assert '"Second" is cancelled' in restored and '"First"' not in restored
-    assert all(words in restored for words in ("Additions", "addresses", "dates", "notice"))
+    assert all(words in restored for words in ("additions", "addresses", "dates", "notice"))
     new.run("--address", "127.0.0.1")
     async with sitting(outside, new) as club:
         assert (await club.organiser.results(first))["tally"] == result
