@@ -76,6 +76,13 @@ def test_an_address_that_was_taken_can_be_corrected() -> None:
     assert (labels(result), result["isSettled"]) == ([A, "bo.holt@example.org"], True)
 
 
+@pytest.mark.parametrize(("typed", "label"), [(B, B), (f"Jo Banks <{B}>", f"Jo Banks {B}")])
+def test_a_message_that_is_given_an_address_does_not_become_a_name(typed: str, label: str) -> None:
+    text = f"To: {A}\n[03/01/2027, 18:07:11] Jo Banks: will send mine later"
+    _, result = check(text, {"addresses": {"2": typed}})
+    assert labels(result) == [A, label]
+
+
 @pytest.mark.parametrize(
     "text", [f"To: Ada Berg <{A}>, Bo <{B}>\nCc: Ada Berg <{A}>", f"Name,Email\nAda Berg,{A}\nBo,{B}\nADA BERG,{A}"]
 )

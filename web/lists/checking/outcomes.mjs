@@ -253,7 +253,8 @@ function admit(outcome) {
 function withAddress(entry, typed) {
   if (!typed || !entry.lack) return entry;
   const correction = readCorrection(typed);
-  const name = entry.name || correction.name;
+  const isMessage = entry.row.isFragment && entry.name.includes(": ");
+  const name = (!isMessage && entry.name) || correction.name;
   return { ...entry, ...correction, name, nameKey: name && nameKey(name) };
 }
 
