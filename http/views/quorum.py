@@ -1,6 +1,7 @@
 """How many voters must still take part for each question's quorum."""
 
 from collections import Counter
+from collections.abc import Collection
 from typing import Annotated, Literal
 
 import msgspec
@@ -42,8 +43,8 @@ class QuorumList(msgspec.Struct, frozen=True):
     quorums: list[QuorumView]
 
 
-async def quorum_list(services: Services, user: bytes, election: bytes, without: bytes | None = None) -> QuorumList:
-    """Lists the quorums as they are, or as they would be `without` this voter."""
+async def quorum_list(services: Services, user: bytes, election: bytes, without: Collection[bytes] = ()) -> QuorumList:
+    """Lists the quorums as they are, or as they would be `without` these voters."""
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
         questions = (await services.draft(connection, row)).questions
@@ -51,7 +52,7 @@ async def quorum_list(services: Services, user: bytes, election: bytes, without:
             return QuorumList([])
         voters = await franchises.on_roll(connection, election)
         if without:
-            voters -= await franchises.of_voter(connection, election, without)
+            voters -= await franchises.of_voters(connection, election, without)
         members = await franchises.listed(connection, row.meeting) if row.meeting else voters
         began = await franchises.voted(connection, election, only_online=True)
         on_paper = await franchises.voted(connection, election) - began if row.voted_offline else Counter()

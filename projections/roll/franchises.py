@@ -20,11 +20,12 @@ async def on_roll(connection: Connection, election: bytes) -> Counter[Franchise]
     return await _counted(connection, query, election)
 
 
-async def of_voter(connection: Connection, election: bytes, voter: bytes) -> Counter[Franchise]:
-    """Returns this voter's part of `on_roll`, which is empty if she is not on it."""
-    query = """select weight, decimals, "group", 1 from roll
-               where election = %b and voter = %b and weight is not null and guest is not true"""
-    return await _counted(connection, query, election, voter)
+async def of_voters(connection: Connection, election: bytes, voters: Collection[bytes]) -> Counter[Franchise]:
+    """Returns these voters' part of `on_roll`. Those who are not on it add nothing."""
+    query = """select weight, decimals, "group", count(*) from roll
+               where election = %b and voter = any(%b::bytea[]) and weight is not null and guest is not true
+               group by 1, 2, 3"""
+    return await _counted(connection, query, election, list(voters))
 
 
 async def to_come(connection: Connection, election: bytes) -> Counter[Franchise]:

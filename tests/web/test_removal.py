@@ -30,3 +30,23 @@ async def test_it_shows_the_new_quorum_and_keeps_the_reason_through_a_reload(com
         await says(page, "is off the roll")
     [removal] = (await vote.get("/roll/reasons"))["reasons"]
     assert (removal["member"]["name"], removal["reason"]) == ("Ilka Moor", "She has moved away.")
+
+
+@pytest.mark.parametrize("newcomers", [[], ["Ida Berg <ida@example.org>"]])
+async def test_replacing_the_list_asks_the_same(committee, console, newcomers):
+    leavers = ["Ilka Moor", "Otto Reed"]
+    vote = await committee.opened(members=leavers, questions=[motion("New by-laws?", quorum="1/2")], late_voters=True)
+    staying = [voter["email"] for voter in (await vote.get("/roll"))["voters"] if voter["name"] not in leavers]
+    async with console.at(f"{vote.id}/voters") as sue:
+        page = sue.page
+        await press(page, "Add a list, or replace the roll")
+        await page.fill("#roll", "\n".join(staying + newcomers))
+        await press(page, "Replace the roll")
+        await says(page, "New by-laws?", "The quorum falls from 3 to 2 voters.")
+        assert ("whom you add" in await page.inner_text("dialog[open]")) == bool(newcomers)
+        await page.get_by_label("Reason (optional)").fill("They have moved away.")
+        await look(page, "removal-by-list")
+        await confirm(page, "Replace the roll")
+        await says(page, "Taken off: 2.")
+    reasons = {one["member"]["name"]: one["reason"] for one in (await vote.get("/roll/reasons"))["reasons"]}
+    assert reasons == dict.fromkeys(leavers, "They have moved away.")

@@ -38,6 +38,16 @@ async def test_the_quorum_without_a_voter_is_the_one_after_her_removal(committee
     assert before != preview == await vote.get("/quorum") == await vote.get(f"/quorum?without={ids['Ilka Moor']}")
 
 
+async def test_the_quorum_without_several_voters_is_the_one_after_their_removal(committee):
+    vote, ids = await vote_with_members(committee, quorum="1/1")
+    leavers = [ids[name] for name in MEMBERS]
+    preview = await vote.get(f"/quorum?without={','.join(leavers * 2)}")
+    await vote.post("/roll/changes", remove=sorted(leavers))
+    assert preview == await vote.get("/quorum")
+    for wrong in ("", f"{leavers[0]},", f"{leavers[0]},Otto", ",".join(leavers * 51)):
+        assert (await refused(vote.get(f"/quorum?without={wrong}"))).refusal == "BadParameter"
+
+
 async def test_a_reason_is_private_and_in_the_minutes_of_the_committee(town, committee):
     vote, ids = await vote_with_members(committee)
     assert (await refused(explain(vote, ids["Ilka Moor"]))).refusal == "StillOnRoll"

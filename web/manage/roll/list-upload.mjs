@@ -1,14 +1,15 @@
 // @ts-check
 // A list is read here, compared with the roll, and then added to the roll or put in its place.
 
+import { sortedById } from "../../lists/mixing.mjs";
 import { button, notice, progress } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { confirmStep } from "../parts/confirmation.mjs";
 import { isCarried } from "../parts/keep.mjs";
 import { Report } from "../parts/mail.mjs";
 import { LastList } from "./last-list.mjs";
 import { ListField } from "./list-field.mjs";
+import { confirmRemoval } from "./removal.mjs";
 import { RollComparison } from "./roll-comparison.mjs";
 import { changeRoll, isAboutVoters, nothingSent, requireStillDraft } from "./roll-sending.mjs";
 import { leftOutSentences, sentences } from "./table/words.mjs";
@@ -117,9 +118,17 @@ export class ListUpload {
       });
     if (!changed && !removed) return html`<div class="actions">${add("voters.send", "main")}</div>`;
     const [title, text] = [t("compare.replace.title"), t("compare.replace.text", { added, changed, removed })];
-    const step = { title, text, yes: t("compare.replace"), no: t("cancel"), onYes: () => this.#send(changes) };
+    /** @type {Parameters<typeof confirmRemoval>[2]} */
+    const step = {
+      title,
+      text,
+      yes: t("compare.replace"),
+      addsOthers: added > 0,
+      onYes: (explain) => this.#send(changes, explain),
+    };
     /** @param {"main" | "plain"} kind */
-    const replace = (kind) => button(step.yes, { kind, onClick: () => confirmStep(this.desk, step) });
+    const replace = (kind) =>
+      button(step.yes, { kind, onClick: () => confirmRemoval(this.desk, changes.remove, step) });
     return html`<div class="actions">
         ${isReplacement ? [replace("main"), add("compare.only", "plain")] : [add("voters.send", "main"), replace("plain")]}
       </div>`;
@@ -129,8 +138,9 @@ export class ListUpload {
    * After a failure the list stays, and the comparison shows what is left to do. If the nodes refused a voter, the
    * table comes first.
    * @param {import("./roll-sending.mjs").Changes} changes
+   * @param {(removed: {id: string}[]) => Promise<void>} [explain] Records why voters were taken off.
    */
-  async #send(changes) {
+  async #send(changes, explain) {
     const { desk, list } = this;
     const { add, change, remove } = changes;
     if (desk.election.roll_size + add.length - remove.length > (desk.meeting ? MAX_MEMBERS : MAX_VOTERS))
@@ -147,7 +157,7 @@ export class ListUpload {
     await desk.try(async () => {
       try {
         await requireStillDraft(desk);
-        await changeRoll(desk, changes, sent);
+        await changeRoll(desk, changes, sent).finally(() => explain?.(sortedById(remove).slice(0, sent.removed)));
       } catch (error) {
         await this.onChanged().catch(() => {}); // Without a connection, the same button can be pressed again.
         if (!isAboutVoters(error)) throw error;

@@ -1,59 +1,67 @@
 // @ts-check
-// The question before a voter is taken off the roll: what that does to each quorum, and why she leaves.
+// The question before voters are taken off the roll: what that does to each quorum, and why they leave.
 
 import { api } from "../../ui/api.mjs";
 import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { act } from "../codes/acts.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { Form } from "../parts/form.mjs";
 import { IN_TAB } from "../parts/keep.mjs";
-import { Stopped } from "../parts/prompt.mjs";
 import { hasQuorumRule } from "./quorum.mjs";
 
 /**
  * @import { Schemas } from "#api"
  * @import { Desk } from "../desk.mjs"
- * @import { Voter } from "./roll-list.mjs"
+ * @typedef {{id: string}[]} Voters
  */
 
 const MAX_REASON = 1000;
+/** The nodes preview the removal of no more voters than this. */
+const MAX_PREVIEWED = 100;
 
-/** Returns a notice for each quorum that the removal would lower. @param {Desk} desk @param {Voter} voter */
-async function quorumNotices({ election, path }, voter) {
-  if (election.status === "draft" || !hasQuorumRule(election)) return nothing;
+/** Returns a notice for each quorum that the removal would lower. @param {Desk} desk @param {Voters} voters @param {boolean} addsOthers */
+async function quorumNotices({ election, path }, voters, addsOthers) {
+  if (election.status === "draft" || !hasQuorumRule(election) || !voters.length) return nothing;
+  if (voters.length > MAX_PREVIEWED) return notice({ kind: "warn", text: t("quorum.may_fall") });
+  const ids = voters.map(({ id }) => id).join();
   /** @type {Schemas["QuorumList"][]} */
-  const [now, later] = await Promise.all([api.get(`${path}/quorum`), api.get(`${path}/quorum?without=${voter.id}`)]);
+  const [now, later] = await Promise.all([api.get(`${path}/quorum`), api.get(`${path}/quorum?without=${ids}`)]);
   return now.quorums.flatMap(({ question, by, needed: before }) => {
     const after = later.quorums.find((quorum) => quorum.question === question)?.needed ?? before;
     const title = election.questions[question].text;
-    return after === before ? [] : notice({ kind: "warn", title, text: t(`quorum.falls.${by}`, { before, after }) });
+    const fall = t(`quorum.falls.${by}`, { before, after });
+    const text = addsOthers ? `${fall} ${t("quorum.before_additions")}` : fall;
+    return after === before ? [] : notice({ kind: "warn", title, text });
   });
 }
 
 /**
- * Asks whether to take the voter off the roll. A reason is offered once the vote is open or the meeting has begun.
- * @param {Desk} desk @param {Voter} voter @param {string} label
- * @param {(remove: () => Promise<void>) => unknown} onYes
+ * Asks before a step that takes these voters off the roll. A reason is offered once the vote is open or the meeting has
+ * begun. `onYes` gets the function that records it for those who were taken off.
+ * @param {Desk} desk @param {Voters} voters
+ * @param {{title: string, text: string, yes: string, addsOthers?: boolean,
+ *   onYes: (explain: (removed: Voters) => Promise<void>) => unknown}} step
  */
-export function confirmRemoval(desk, voter, label, onYes) {
-  const form = new Form(desk, "removal-", `${desk.election.id}:${voter.id}`, { reason: "" }, IN_TAB);
-  const takesReason = desk.election.status !== "draft" || Boolean(desk.meeting?.began_at);
-  const remove = async () => {
+export function confirmRemoval(desk, voters, { title, text, yes, addsOthers = false, onYes }) {
+  const subject = `${desk.election.id}:${voters[0]?.id}:${voters.length}`;
+  const form = new Form(desk, "removal-", subject, { reason: "" }, IN_TAB);
+  const takesReason = voters.length > 0 && (desk.election.status !== "draft" || Boolean(desk.meeting?.began_at));
+  const agree = () => {
     const reason = takesReason ? form.text("reason") : "";
-    if (reason.length > MAX_REASON) throw new Stopped(t("roll.reason.long", { count: MAX_REASON }));
-    await act(desk, "remove", { voter: voter.id, version: voter.version });
-    if (reason) await api.put(`${desk.path}/roll/${voter.id}/reason`, { reason });
-    form.clear();
+    if (reason.length > MAX_REASON) return desk.refuse("", t("roll.reason.long", { count: MAX_REASON }));
+    return onYes(async (removed) => {
+      for (const { id } of reason ? removed : []) await api.put(`${desk.path}/roll/${id}/reason`, { reason });
+      if (removed.length === voters.length) form.clear();
+    });
   };
   return confirmStep(desk, {
-    title: t("roll.remove.title"),
-    text: async () => html`<p>${label}</p>${await quorumNotices(desk, voter)}`,
+    title,
+    text: async () => html`<p>${text}</p>${await quorumNotices(desk, voters, addsOthers)}`,
     fields: () =>
       takesReason ? form.field("reason", { label: t("roll.reason"), hint: t("roll.reason.hint") }) : nothing,
-    yes: t("roll.remove"),
+    yes,
     no: t("cancel"),
-    onYes: () => onYes(remove),
+    onYes: agree,
   });
 }

@@ -9,6 +9,7 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { locale, plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { act } from "../codes/acts.mjs";
 import { checkbox } from "../parts/choices.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { Form } from "../parts/form.mjs";
@@ -116,19 +117,32 @@ export class VoterForm {
         this.opened.clear();
         await this.onChanged(t("roll.mailed", { email }));
       });
-    const onYes = (/** @type {() => Promise<void>} */ remove) =>
-      this.#change(form, () => remove().then(() => t("roll.removed", { email })));
     const hasOtherAddress = mayCorrect && form.text("email").toLowerCase() !== (voter.email ?? "").toLowerCase();
     const savingSends = mayMail && hasOtherAddress && form.text("email") && voter.status !== "added";
     const content = () => html`${mayCorrect ? this.#fields(form, isDraft) : nothing}
       <div class="actions">
         ${mayCorrect ? button(t(savingSends ? "roll.save_and_send" : "save"), { type: "submit" }) : nothing}
         ${mayMail && !hasOtherAddress ? button(t(voter.status === "added" ? "roll.invite" : "roll.mail"), { onClick: mail }) : nothing}
-        ${mayRemove ? button(t("roll.remove"), { onClick: () => confirmRemoval(desk, voter, label, onYes) }) : nothing}
+        ${mayRemove ? button(t("roll.remove"), { onClick: () => this.#askToRemove(form, voter, label) }) : nothing}
       </div>`;
     if (isOpen) return [toggle, form.view(content(), () => this.#save(form, voter, isDraft))];
     return [toggle, isUnsaved(form) ? html`<span class="tag warn">${t("roll.unsaved")}</span>` : nothing];
   };
+
+  /** @param {Details} form @param {Voter} voter @param {string} label */
+  #askToRemove(form, voter, label) {
+    return confirmRemoval(this.desk, [voter], {
+      title: t("roll.remove.title"),
+      text: label,
+      yes: t("roll.remove"),
+      onYes: (explain) =>
+        this.#change(form, async () => {
+          await act(this.desk, "remove", { voter: voter.id, version: voter.version });
+          await explain([voter]);
+          return t("roll.removed", { email: labelOf(voter) || label });
+        }),
+    });
+  }
 
   /** After the opening, only a group of the roll can be chosen. @param {Details} form @param {boolean} hasClass Whether weight and group are asked. */
   #fields(form, hasClass) {
