@@ -1,6 +1,7 @@
 """The question before a voter is taken off the roll of an open vote."""
 
 import pytest
+from playwright.async_api import expect
 
 from tests.stories.people import confirm, look, press, says
 from tests.support.drafting import Committee
@@ -50,3 +51,22 @@ async def test_replacing_the_list_asks_the_same(committee, console, newcomers):
         await says(page, "Taken off: 2.")
     reasons = {one["member"]["name"]: one["reason"] for one in (await vote.get("/roll/reasons"))["reasons"]}
     assert reasons == dict.fromkeys(leavers, "They have moved away.")
+
+
+async def test_a_reason_that_is_lost_on_its_way_can_be_sent_again(committee, console):
+    vote = await committee.opened(members=["Ilka Moor"], questions=[motion("New by-laws?")], late_voters=True)
+    async with console.at(f"{vote.id}/voters") as sue:
+        page = sue.page
+        await page.click("[aria-label^='Change: Ilka Moor']")
+        await press(page, "Take off the roll")
+        await page.get_by_label("Reason (optional)").fill("Has moved away.")
+        await page.route("**/reason", lambda route: route.abort())
+        await confirm(page, "Take off the roll")
+        await says(page, "is off the roll", "The reason was not saved")
+        await expect(page.get_by_label("Reason (optional)")).to_have_value("Has moved away.")
+        await look(page, "removal-reason-unsaved")
+        await page.unroute("**/reason")
+        async with page.expect_response("**/reason"):
+            await confirm(page, "Save")
+    await committee.town.caught_up()
+    assert [one["reason"] for one in (await vote.get("/roll/reasons"))["reasons"]] == ["Has moved away."]

@@ -118,14 +118,8 @@ export class ListUpload {
       });
     if (!changed && !removed) return html`<div class="actions">${add("voters.send", "main")}</div>`;
     const [title, text] = [t("compare.replace.title"), t("compare.replace.text", { added, changed, removed })];
-    /** @type {Parameters<typeof confirmRemoval>[2]} */
-    const step = {
-      title,
-      text,
-      yes: t("compare.replace"),
-      addsOthers: added > 0,
-      onYes: (explain) => this.#send(changes, explain),
-    };
+    const onYes = () => this.#send(changes).then(() => sortedById(changes.remove).slice(0, this.#sent.removed));
+    const step = { title, text, yes: t("compare.replace"), addsOthers: added > 0, onYes };
     /** @param {"main" | "plain"} kind */
     const replace = (kind) =>
       button(step.yes, { kind, onClick: () => confirmRemoval(this.desk, changes.remove, step) });
@@ -138,26 +132,25 @@ export class ListUpload {
    * After a failure the list stays, and the comparison shows what is left to do. If the nodes refused a voter, the
    * table comes first.
    * @param {import("./roll-sending.mjs").Changes} changes
-   * @param {(removed: {id: string}[]) => Promise<void>} [explain] Records why voters were taken off.
    */
-  async #send(changes, explain) {
+  async #send(changes) {
     const { desk, list } = this;
     const { add, change, remove } = changes;
+    const sent = nothingSent(add.length + change.length + remove.length);
+    this.#sent = sent;
     if (desk.election.roll_size + add.length - remove.length > (desk.meeting ? MAX_MEMBERS : MAX_VOTERS))
       return desk.refuse("", t("refused.RollTooLarge"));
     const { voters, result } = list;
-    const sent = nothingSent(add.length + change.length + remove.length);
     sent.already = this.comparison.unchanged;
     const withheld = voters.length - add.length - sent.already;
     desk.codes.listed = voters.filter(({ postal }) => postal.length);
-    this.#sent = sent;
     this.#result = nothing;
     this.#isSending = true;
     list.closeTable();
     await desk.try(async () => {
       try {
         await requireStillDraft(desk);
-        await changeRoll(desk, changes, sent).finally(() => explain?.(sortedById(remove).slice(0, sent.removed)));
+        await changeRoll(desk, changes, sent);
       } catch (error) {
         await this.onChanged().catch(() => {}); // Without a connection, the same button can be pressed again.
         if (!isAboutVoters(error)) throw error;

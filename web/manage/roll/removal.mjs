@@ -14,6 +14,7 @@ import { hasQuorumRule } from "./quorum.mjs";
  * @import { Schemas } from "#api"
  * @import { Desk } from "../desk.mjs"
  * @typedef {{id: string}[]} Voters
+ * @typedef {Form<{reason: string}>} ReasonForm
  */
 
 const MAX_REASON = 1000;
@@ -38,30 +39,50 @@ async function quorumNotices({ election, path }, voters, addsOthers) {
 
 /**
  * Asks before a step that takes these voters off the roll. A reason is offered once the vote is open or the meeting has
- * begun. `onYes` gets the function that records it for those who were taken off.
+ * begun. `onYes` returns those whom it has taken off.
  * @param {Desk} desk @param {Voters} voters
- * @param {{title: string, text: string, yes: string, addsOthers?: boolean,
- *   onYes: (explain: (removed: Voters) => Promise<void>) => unknown}} step
+ * @param {{title: string, text: string, yes: string, addsOthers?: boolean, onYes: () => Promise<Voters>}} step
  */
 export function confirmRemoval(desk, voters, { title, text, yes, addsOthers = false, onYes }) {
   const subject = `${desk.election.id}:${voters[0]?.id}:${voters.length}`;
   const form = new Form(desk, "removal-", subject, { reason: "" }, IN_TAB);
   const takesReason = voters.length > 0 && (desk.election.status !== "draft" || Boolean(desk.meeting?.began_at));
-  const agree = () => {
+  const agree = async () => {
     const reason = takesReason ? form.text("reason") : "";
     if (reason.length > MAX_REASON) return desk.refuse("", t("roll.reason.long", { count: MAX_REASON }));
-    return onYes(async (removed) => {
-      for (const { id } of reason ? removed : []) await api.put(`${desk.path}/roll/${id}/reason`, { reason });
-      if (removed.length === voters.length) form.clear();
-    });
+    const removed = await onYes();
+    if (reason && removed.length) await recordReason(desk, removed, form);
   };
   return confirmStep(desk, {
     title,
     text: async () => html`<p>${text}</p>${await quorumNotices(desk, voters, addsOthers)}`,
-    fields: () =>
-      takesReason ? form.field("reason", { label: t("roll.reason"), hint: t("roll.reason.hint") }) : nothing,
+    fields: () => (takesReason ? reasonField(form) : nothing),
     yes,
     no: t("cancel"),
     onYes: agree,
   });
+}
+
+/** @param {ReasonForm} form */
+const reasonField = (form) => form.field("reason", { label: t("roll.reason"), hint: t("roll.reason.hint") });
+
+/**
+ * Records why these voters were taken off. If that fails it asks again, since their rows have left the page.
+ * @param {Desk} desk @param {Voters} removed @param {ReasonForm} form
+ */
+async function recordReason(desk, removed, form) {
+  const reason = form.text("reason");
+  try {
+    for (const { id } of reason ? removed : []) await api.put(`${desk.path}/roll/${id}/reason`, { reason });
+    form.clear();
+  } catch (error) {
+    await confirmStep(desk, {
+      title: t("roll.reason.unsaved"),
+      text: desk.explain(error).text,
+      fields: () => reasonField(form),
+      yes: t("save"),
+      no: t("cancel"),
+      onYes: () => recordReason(desk, removed, form),
+    });
+  }
 }

@@ -131,16 +131,16 @@ export class VoterForm {
 
   /** @param {Details} form @param {Voter} voter @param {string} label */
   #askToRemove(form, voter, label) {
+    const remove = async () => {
+      await act(this.desk, "remove", { voter: voter.id, version: voter.version });
+      return t("roll.removed", { email: labelOf(voter) || label });
+    };
+    const onYes = async () => ((await this.#change(form, remove)) ? [voter] : []);
     return confirmRemoval(this.desk, [voter], {
       title: t("roll.remove.title"),
       text: label,
       yes: t("roll.remove"),
-      onYes: (explain) =>
-        this.#change(form, async () => {
-          await act(this.desk, "remove", { voter: voter.id, version: voter.version });
-          await explain([voter]);
-          return t("roll.removed", { email: labelOf(voter) || label });
-        }),
+      onYes,
     });
   }
 
