@@ -13,7 +13,7 @@ from tests.support.town import Town
 PATIENCE_S = 300.0
 JSON = "application/json"
 OTHERS_PATHS = re.compile(r"^/api/(auth|_diag|local|votes)\b|/(mixnet|trustee-key|credential|keepsake|witness)\b")
-OTHERS_OPERATIONS = {"enrolTrustee", "castNamedBallot"}
+OTHERS_OPERATIONS = {"enrolTrustee", "castNamedBallot", "castSignedIn", "unrecordedCredential"}
 """Signing in, voting, counting as a trustee and operating a server are not measured here."""
 
 

@@ -13,6 +13,7 @@ from ballot.voting.election.roll_call import MOST_MEMBERS
 from bench.names import name_of
 from bench.stalls.actions import PATIENCE_S, Actions, Meter
 from tests.support.coded import in_days
+from tests.support.restoring import restore_town
 from tests.support.town import Town
 from tests.support.waiting import until
 
@@ -45,7 +46,7 @@ async def run_all(town: Town, members: int, meter: Meter) -> None:
     election = club.draft, club.scheduled, club.proxies, club.voting, club.counted
     meeting = club.agenda, club.directed_proxy, club.meeting, club.motion
     detours = club.nominations, club.reissued, club.given_up, club.unopposed
-    for stage in (*election, *detours, *meeting, club.with_codes, club.server):
+    for stage in (*election, *detours, *meeting, club.with_codes, club.restored, club.server):
         for account in (town.organiser_account, ada, bo, club.treasurer, club.admin):
             await account.refresh()
         act.stage = stage.__name__
@@ -85,7 +86,8 @@ class Club:
         await act("addToRoll", {"voters": [member(first + number) for number in range(BATCH)]})
         await self._read_ids()
         await act("changeVoter", {"email": f"moved{first}@example.org"}, voter=self.ids.pop())
-        await act("removeVoter", voter=self.ids.pop())
+        await act("removeVoter", voter=self.ids[-1])
+        await act("explainRemoval", voter=self.ids.pop())
         added = [member(first + BATCH + number) for number in range(BATCH)]
         await act("changeRoll", {"remove": self.ids[-BATCH // 2 :], "add": added})
         await act("roll", find=name_of(self.members - 1)[1])
@@ -293,6 +295,24 @@ class Club:
         meeting = await act("callMeeting", {"title": "By code", "way": "code", "organiser_key": key})
         self.values["election"] = meeting["id"]
         await act.each("beginMeeting declareCodeFileLost endMeeting")
+
+    async def restored(self) -> None:
+        """Runs only on one node, where rows are counted. A restore would stop the ballots that three nodes time."""
+        act = self.act
+        if len(act.town.cluster.nodes) > 1:
+            act.left -= {"resumeElection", "voteAgain"}
+            return
+        elections = []
+        for _ in range(2):
+            await self._create("draftElection", questions=[CHAIR], closes_at=in_days(5).isoformat())
+            await act("openElection")
+            elections.append(self.values["election"])
+        await restore_town(act.town, pause=True)
+        await act.read(ELECTION)
+        resumed, repeated = elections
+        await act("resumeElection", election=resumed)
+        await act("cancelElection", {"mail": False}, election=resumed)
+        await act("deleteDraft", election=(await act("voteAgain", election=repeated))["replaced_by"])
 
     async def server(self) -> None:
         act = self.act
