@@ -12,10 +12,32 @@ from typing import TYPE_CHECKING
 from .aliases import EarlierNames
 
 __version__ = "0.9.0.dev0"
-__all__ = ["Ballot", "Election", "NoAnswer", "Outcome", "Recorded", "Refused", "Results", "Untrusted"]
+__all__ = [
+    "Ballot",
+    "Election",
+    "Event",
+    "ListedElection",
+    "NoAnswer",
+    "Outcome",
+    "Recorded",
+    "Refused",
+    "Results",
+    "Untrusted",
+]
 
 if TYPE_CHECKING:
-    from .scripting import Ballot, Election, NoAnswer, Outcome, Recorded, Refused, Results, Untrusted
+    from .scripting import (
+        Ballot,
+        Election,
+        Event,
+        ListedElection,
+        NoAnswer,
+        Outcome,
+        Recorded,
+        Refused,
+        Results,
+        Untrusted,
+    )
 else:
 
     def __getattr__(name: str) -> object:

@@ -20,6 +20,7 @@ import aiohttp
 import msgspec
 
 from ..ledger.causes import Grounds
+from .errors import PicklableError
 from .links import server_in
 
 TIMEOUT_S = 15.0
@@ -33,7 +34,7 @@ SECOND_STEP_TRIES = 5
 T = TypeVar("T")
 
 
-class Refused(Exception):
+class Refused(PicklableError):
     """The server refused the request, and asking again will not help. `refusal` is the fixed name of the reason.
 
     `cause`, `values` and `field` are those of the problem document, and empty where it has none.

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import suppress
 from functools import partial
+from itertools import pairwise
 from typing import Any
 
 from ..ledger.format import receipt as receipts
@@ -177,21 +178,39 @@ class Log:
         They are proven only once the last has come without an error. Raises Untrusted, Refused, NoAnswer.
         """
         last = await self.entry((await self.checkpoint(at_least)).size)
-
-        def has_them(reply: Reply) -> None:
-            if not _entries(reply):
-                raise NoAnswer(f"this node has not reached entry {last.index}")
-
         while entry.index < last.index:
-            query = {"from": entry.index + 1, "to": last.index}
-            for shown in _entries(await self.public.get("/api/ledger/entries", query, has_them, as_member=True)):
-                with doubting("an entry that was shown"):
-                    before, entry = entry, parse(*shown)
-                if (entry.index, entry.prev_hash) != (before.index + 1, before.hash):
-                    raise Untrusted(f"entry {entry.index} does not follow the one before")
+            for successor in await self._page(entry.index + 1, last.index):
+                _require_link(entry, successor)
+                entry = successor
                 yield entry
         if entry.hash != last.hash:
             raise Untrusted("the entries shown are not those of the log")
+
+    async def entries(self, first: int, last: int) -> list[Entry]:
+        """Returns one page of proven entries from `first` on, which may end before `last`.
+
+        Raises Untrusted, Refused, NoAnswer.
+        """
+        page = await self._page(first, last)
+        for entry, successor in pairwise(page):
+            _require_link(entry, successor)
+        if (await self.entry(page[-1].index)).hash != page[-1].hash:
+            raise Untrusted("the entries shown are not those of the log")
+        return page
+
+    async def _page(self, first: int, last: int) -> list[Entry]:
+        """Returns the unproven entries that a node shows of this range, and at least one."""
+
+        def has_them(reply: Reply) -> None:
+            if not _entries(reply):
+                raise NoAnswer(f"this node has not reached entry {last}")
+
+        reply = await self.public.get("/api/ledger/entries", {"from": first, "to": last}, has_them, as_member=True)
+        with doubting("an entry that was shown"):
+            page = [parse(header, public) for header, public in _entries(reply)]
+        if page[0].index != first:
+            raise Untrusted(f"entry {page[0].index} does not follow the one before")
+        return page
 
     async def confirm_opening(self, election: bytes, eid: bytes) -> None:
         """Checks that a majority of the nodes opened this election. An entry in the log is not enough: it may be void.
@@ -283,6 +302,11 @@ class Log:
                 raise Untrusted("the members shown are out of order")
             found += [entry for entry in page if entry.index <= size]
         raise Untrusted("the members change without end")
+
+
+def _require_link(entry: Entry, successor: Entry) -> None:
+    if (successor.index, successor.prev_hash) != (entry.index + 1, entry.hash):
+        raise Untrusted(f"entry {successor.index} does not follow the one before")
 
 
 async def _shown(ask: Ask, entry: Entry, size: int) -> ShownChange:

@@ -25,6 +25,7 @@ from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.recovery import is_restore, recovery_of
 from ..ledger.format.succession import Handover, Succession, UnsignedRecovery
 from ..voting.scheme import scheme_casting, scheme_named
+from .errors import PicklableError
 
 
 class Untrusted(Exception):
@@ -50,7 +51,7 @@ def doubting(what: str, error: type[Untrusted] = Untrusted) -> Iterator[None]:
         raise error(f"{what}: {reason}") from reason
 
 
-class UnconfirmedRecovery(Untrusted):
+class UnconfirmedRecovery(Untrusted, PicklableError):
     """A node says that the cluster lost its majority, and that its operator recovered it. No old member signed that.
 
     `entry_hash` (32 bytes) names the entry of the recovery. Compare it with what the operator published elsewhere. Only

@@ -7,6 +7,17 @@ audit.
 from ..client.api import NoAnswer, Refused
 from ..client.trust import Untrusted
 from .client import Ballot
-from .records import Election, Outcome, Recorded, Results
+from .records import Election, Event, ListedElection, Outcome, Recorded, Results
 
-__all__ = ["Ballot", "Election", "NoAnswer", "Outcome", "Recorded", "Refused", "Results", "Untrusted"]
+__all__ = [
+    "Ballot",
+    "Election",
+    "Event",
+    "ListedElection",
+    "NoAnswer",
+    "Outcome",
+    "Recorded",
+    "Refused",
+    "Results",
+    "Untrusted",
+]

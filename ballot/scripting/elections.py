@@ -1,4 +1,4 @@
-"""Reads an election, and takes its ballot from the log."""
+"""Lists and reads elections, and takes a ballot from the log."""
 
 from typing import Any
 
@@ -10,7 +10,23 @@ from ..client.voter import Voter
 from ..ledger.format.base64url import b64
 from ..voting.life_cycle import CANCELLED, DRAFT, FROZEN
 from ..voting.scheme import is_named_vote
-from .records import Election
+from .arguments import with_query
+from .records import Election, ListedElection
+
+ROLES = ("organiser", "voter", "trustee")
+PAGE_SIZE = 200
+
+
+async def listed_elections(api: Api, status: str, role: str, *, archived: bool) -> list[ListedElection]:
+    """Returns the elections on all pages of the server's list."""
+    query = {"status": status or None, "role": role or None, "archived": 1 if archived else None, "limit": PAGE_SIZE}
+    elections = []
+    while True:
+        page = (await api.ask("GET", with_query("/api/elections", query))).json()
+        elections += [ListedElection(view["id"], view["status"], view["title"], view) for view in page["elections"]]
+        if not page["next"]:
+            return elections
+        query["cursor"] = page["next"]
 
 
 async def current_view(api: Api, election: bytes) -> dict[str, Any]:

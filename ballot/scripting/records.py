@@ -1,6 +1,7 @@
 """What the client's calls return."""
 
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 
 
@@ -18,6 +19,32 @@ class Election:
     named: bool
     notice: str
     raw: dict[str, Any] = field(repr=False)
+
+
+@dataclass(frozen=True)
+class ListedElection:
+    """An election in a list, which is the server's word."""
+
+    id: str
+    status: str
+    title: str
+    raw: dict[str, Any] = field(repr=False)
+
+
+@dataclass(frozen=True)
+class Event:
+    """Entry `index` of the log, which proves everything here but `void`. A void event broke a rule and changed nothing.
+
+    `meaning` is empty unless it says better than `kind` what happened. `fields` is empty for an unknown kind.
+    """
+
+    index: int
+    time: datetime
+    kind: str
+    meaning: str
+    void: bool
+    hash: str
+    fields: dict[str, Any] = field(repr=False)
 
 
 @dataclass(frozen=True)

@@ -28,8 +28,8 @@ class _Line(msgspec.Struct, forbid_unknown_fields=True):
 
 def members_in(voters: Voters) -> list[RollMember]:
     """Reads addresses and dictionaries. Raises Refused for a malformed line, and ValueError for what is no list."""
-    if isinstance(voters, str | Mapping):
-        raise ValueError("give a list of addresses or dictionaries")
+    if isinstance(voters, str | Mapping) or not isinstance(voters, Iterable):
+        raise ValueError("voters: give a list of addresses or dictionaries")
     members = []
     flaws = []
     for number, voter in enumerate(voters, 1):

@@ -9,7 +9,7 @@ from functools import partial
 from typing import TypeVar
 
 from ..client.account import Account
-from ..client.api import Api, Connections, Refused
+from ..client.api import TIMEOUT_S, Api, Connections, Refused
 from ..client.personal_link import sign_in_with_link
 from ..client.voting_code import sign_in_with_code
 from ..people import prompts
@@ -22,8 +22,8 @@ CODE_TRIES = 5
 class BlockingSession:
     """One login. Connections last for one step, so there is nothing to close. `code` is the login's voting code."""
 
-    def __init__(self, nodes: Sequence[str], api_key: str) -> None:
-        self.connections = Connections(nodes)
+    def __init__(self, nodes: Sequence[str], api_key: str, timeout_s: float) -> None:
+        self.connections = Connections(nodes, timeout_s=min(TIMEOUT_S, timeout_s), patience_s=timeout_s)
         self.api = Api(self.connections)
         self.api.bearer = api_key
         self.account = Account(self.api, "", "", prompts.ask_code)
@@ -55,10 +55,18 @@ class BlockingSession:
             return await step()
 
     def enter_by_mail(self, email: str, password: str, ask_code: AskCode, *, voting: bool) -> None:
-        """Has one code mailed, and asks for it again after a typo."""
-        self._forget_login()
+        """Signs in with a mailed code, and with the password if there is one."""
         path = "/api/auth/login" if password else "/api/auth/code"
         fields = {"email": email} | ({"password": password, "device": self.account.kept.device} if password else {})
+        self._enter_mailed_code(path, fields, ask_code, voting=voting)
+
+    def register(self, email: str, password: str, ask_code: AskCode) -> None:
+        """Creates an account with a password, and logs in."""
+        self._enter_mailed_code("/api/auth/register", {"email": email, "password": password}, ask_code, voting=False)
+
+    def _enter_mailed_code(self, path: str, fields: dict[str, str], ask_code: AskCode, *, voting: bool) -> None:
+        """Has one code mailed, and asks for it again after a typo."""
+        self._forget_login()
         challenge = self.run(lambda: self.api.ask("POST", path, fields)).json()["challenge"]
         typo = None
         for attempt in range(1, CODE_TRIES + 1):

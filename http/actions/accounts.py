@@ -33,7 +33,7 @@ from ..signin.access import erased
 from ..signin.codes import ENTER, RESET, Asked, Asker, Pending, Use, wrong_code
 from ..signin.passwords import check_strength, prehash
 from ..signin.provider import RETURN_PATH
-from ..signin.tokens import login_of
+from ..signin.tokens import ONLY_FOR_VOTING, login_of
 from .trial_cluster import LocalState
 
 log = logging.getLogger("ballot.auth")
@@ -416,7 +416,7 @@ class Accounts:
         """Refuses a login that is only for voting, or has ended. Without a role, its access token would go on."""
         bearer = req.context.bearer
         if bearer.voting:
-            raise Refused("OnlyForVoting", "this login is only for voting: sign in without `voting`")
+            raise Refused("OnlyForVoting", ONLY_FOR_VOTING)
         if not await self._services.refresh_tokens.is_listed(bearer.user, bearer.login):
             raise Refused("InvalidToken", "this login has ended: sign in again")
 

@@ -20,7 +20,7 @@ from ..plumbing.describe import MEETING, NOMINATIONS, Operation
 from ..plumbing.problems import Refused
 from .api_keys import PREFIX, current_key, read_key, require_allowed
 from .permissions import current_roles, for_login, is_visible, known_election
-from .tokens import Bearer
+from .tokens import ONLY_FOR_VOTING, Bearer
 
 if TYPE_CHECKING:
     from ..services import Services
@@ -152,7 +152,7 @@ class Access:
         if operation.who in ("admin", "organiser") and operation.who not in roles:
             self._services.position.require_current()
             refusal = "NotOrganiser" if operation.who == "organiser" and election else "RoleMissing"
-            why = ", and this login is only for voting: sign in without `voting`" if bearer.voting else ""
+            why = f", and {ONLY_FOR_VOTING}" if bearer.voting else ""
             raise Refused(refusal, f"this needs the role {operation.who}{why}")
         if election and person.has_drafts and not operation.path.startswith((MEETING, NOMINATIONS)):  # They decide.
             seen = await self._ask(queries.seen, election, bearer.user)

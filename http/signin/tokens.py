@@ -34,6 +34,7 @@ LEEWAY_S = 5
 MAX_VERIFIED = 4096
 """A worker remembers so many valid access tokens, and does not check their signatures again."""
 VOTING, BY_CODE, BY_LINK, BY_TRUSTEE_LINK = "voting", "code", "link", "trustee"
+ONLY_FOR_VOTING = "this login is only for voting: use `login`, or sign in without `voting`"
 _CLAIMS = ["iss", "aud", "sub", "iat", "exp", "jti", "typ"]
 
 

@@ -1,18 +1,28 @@
 """What the client makes of its arguments before it asks a server."""
 
+import pickle
+import socket
 from decimal import Decimal
+from types import SimpleNamespace
+from typing import get_args
 
 import pytest
 
-from ballot import Ballot, Refused
+from ballot import Ballot, NoAnswer, Refused
+from ballot.client.api import Connections
+from ballot.client.trust import UnconfirmedRecovery
+from ballot.http.views.elections import ElectionRole
+from ballot.ledger.format.succession import UnsignedRecovery
 from ballot.scripting.answers import marks_of
+from ballot.scripting.elections import ROLES
 from ballot.scripting.roll import members_in
-from tests.support.named_answers import GRADED, HEAPED, LISTS, MARKS, RANKED, SCORE, SINGLE, YOUTH
+from tests.support.named_answers import MARKS, ONLY_JAVASCRIPT, RANKED, REFUSALS, SINGLE, YOUTH
 
 SERVER = "https://vote.example.org"
+ID = "A" * 22
 
 
-@pytest.mark.parametrize(("question", "answer", "marks"), [*MARKS, (RANKED, "+ADA", [0])])
+@pytest.mark.parametrize(("question", "answer", "marks"), MARKS)
 def test_names_become_marks(question, answer, marks):
     assert marks_of([question], [answer]) == [marks]
 
@@ -20,18 +30,9 @@ def test_names_become_marks(question, answer, marks):
 @pytest.mark.parametrize(
     ("question", "answer", "reason"),
     [
-        *((RANKED, answer, "a list of names") for answer in (0, [0], None, {"Ada"}, {"Ada": 1})),
-        *((RANKED, answer, "is none of 'Ada'") for answer in ("ada", "1", "")),
-        *((SCORE, {"Mon": points}, "whole number") for points in (-1, True, 1.5, "1")),
-        (RANKED, ["Ada", "+ada"], "twice"),
-        (RANKED, "+", "name"),
-        (SINGLE, ["1", "2"], "at most 1"),
-        (SINGLE, "+3", "cannot add a name"),
-        (SCORE, "Mon", "such as {'Mon': 1}"),
-        (SCORE, {"Mon": 6}, "not allowed"),
-        (GRADED, {"Union": 0}, "none of 'Good'"),
-        (HEAPED, {"Ada": 10**12}, "at most 3"),
-        (LISTS, "Ada", "none of 'Harbour'"),
+        *REFUSALS,
+        *((question, answer, "") for question, answer, _ in ONLY_JAVASCRIPT),
+        (RANKED, {"Ada"}, "a list of names"),
         (YOUTH, "Ada", "group"),
     ],
 )
@@ -65,8 +66,78 @@ def test_a_malformed_voter_is_refused_by_line(voter):
         ({"nodes": []}, "one node"),
         ({"nodes": SERVER, "genesis": "5d3c"}, "64 hex"),
         ({"nodes": SERVER, "api_key": "KEY"}, "ballot_"),
+        ({"nodes": None}, "^nodes"),
+        ({"nodes": 8000}, "^nodes"),
+        ({"nodes": [None]}, "nodes must be text"),
+        ({"nodes": SERVER, "api_key": 7}, "^api_key"),
+        ({"nodes": SERVER, "wallet": 7}, "^wallet"),
+        ({"nodes": SERVER, "genesis": bytes(32)}, "^genesis"),
+        ({"nodes": SERVER, "accepted_recoveries": "0" * 64}, "^accepted_recoveries"),
+        ({"nodes": SERVER, "timeout": "5"}, "^timeout"),
+        ({"nodes": SERVER, "timeout": 0}, "^timeout"),
     ],
 )
 def test_a_bad_setting_is_refused_at_once(arguments, reason):
     with pytest.raises(ValueError, match=reason):
         Ballot(**arguments)
+
+
+@pytest.mark.parametrize(
+    ("name", "call"),
+    [
+        ("email", lambda ballot: ballot.sign_in(None, input)),
+        ("ask_code", lambda ballot: ballot.sign_in("ada@example.org", "123456")),
+        ("password", lambda ballot: ballot.register("ada@example.org", None, input)),
+        ("ask_second_step", lambda ballot: ballot.login("ada@example.org", "", input, "123456")),
+        ("link", lambda ballot: ballot.sign_in_with_link(None)),
+        ("code", lambda ballot: ballot.sign_in_with_code(1234)),
+        ("title", lambda ballot: ballot.create_election(None)),
+        ("questions", lambda ballot: ballot.create_election("Lunch", questions=[object()])),
+        ("voters", lambda ballot: ballot.add_voters(ID, None)),
+        ("election", lambda ballot: ballot.add_voters(None, [])),
+        ("election", lambda ballot: ballot.open_election({"id": ID})),
+        ("election", lambda ballot: ballot.close_election("Lunch")),
+        ("election", lambda ballot: ballot.audit(7)),
+        ("answers", lambda ballot: ballot.vote(ID, "Pear")),
+        ("voter", lambda ballot: ballot.vote(ID, ["Pear"], voter={"id": ID})),
+        ("wait", lambda ballot: ballot.results(ID, wait="5")),
+        ("status", lambda ballot: ballot.elections(status="running")),
+        ("role", lambda ballot: ballot.elections(role="admin")),
+        ("start", lambda ballot: ballot.events(start=0)),
+        ("kinds", lambda ballot: ballot.events(kinds="ElectionOpened")),
+        ("kinds.*did you mean ElectionOpened", lambda ballot: ballot.events(kinds=["ElectionOpen"])),
+        ("method", lambda ballot: ballot.request(None, "/api/elections")),
+        ("body", lambda ballot: ballot.request("GET", "/api/elections", "status=open")),
+        ("brief", lambda ballot: ballot.request("GET", "/api/elections", {"brief": True})),
+        ("body", lambda ballot: ballot.request("POST", "/api/elections", object())),
+    ],
+)
+def test_a_wrong_argument_is_named_before_any_request(name, call, monkeypatch, tmp_path):
+    monkeypatch.setattr(Connections, "send", lambda *_, **__: pytest.fail("a request was sent"))
+    with pytest.raises(ValueError, match=f"^{name}"):
+        call(Ballot(SERVER, api_key=None, wallet=tmp_path))
+
+
+def test_the_roles_are_those_of_the_route():
+    assert get_args(ElectionRole) == ROLES
+
+
+def test_a_short_timeout_gives_up_without_a_second_attempt(monkeypatch):
+    monkeypatch.setattr("asyncio.sleep", lambda *_: pytest.fail("the client waited for another attempt"))
+    with socket.socket() as closed_port:
+        closed_port.bind(("127.0.0.1", 0))
+        with pytest.raises(NoAnswer):
+            Ballot(f"http://127.0.0.1:{closed_port.getsockname()[1]}", timeout=0.05).elections()
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        Refused(422, "BadLines", "line 1: no address", cause="lines", values={"lines": ["line 1"]}),
+        NoAnswer("no majority", 2.0),
+        UnconfirmedRecovery(UnsignedRecovery(SimpleNamespace(index=7, hash=bytes(32)))),
+    ],
+)
+def test_an_error_can_leave_a_worker_process(error):
+    copy = pickle.loads(pickle.dumps(error))
+    assert (type(copy), str(copy), vars(copy)) == (type(error), str(error), vars(error))

@@ -17,6 +17,8 @@ def test_a_vote_is_counted_although_the_leader_dies_between_credential_and_ballo
     leader = town.cluster.nodes[town.run(town.leader()) - 1]
     ada = Ballot([leader.url, *(node.url for node in town.cluster.nodes if node is not leader)], wallet=tmp_path)
     ada.sign_in(address, mailbox(town, address))
+    events = ada.events(election=lunch)
+    followed = [next(events)]
     fill_in = Voter.fill_in
 
     def kill_and_fill_in(*arguments):
@@ -30,6 +32,9 @@ def test_a_vote_is_counted_although_the_leader_dies_between_credential_and_ballo
         results = ada.results(lunch, wait=PATIENCE_S)
         assert (results.outcomes[0].winners, results.raw["accounting"]["cast"]) == (["Pear"], 1)
         assert ada.audit(lunch) == results.outcomes
+        while followed[-1].kind != "TallyPublished":
+            followed.append(next(events))
+        assert followed == list(club.events(election=lunch, follow=False))[: len(followed)]
     finally:
         if not leader.ledger_pid:
             leader.start()

@@ -126,6 +126,22 @@ async def test_a_duplicated_tab_follows_the_renewals_and_the_end_of_its_login(pa
         await copy.wait_for_function("ballot.user === null")
 
 
+async def test_a_vote_takes_a_listed_election_and_the_printed_hash_of_the_genesis(pages: Pages) -> None:
+    email = "pinned@example.org"
+    election = await pages.town.open_for([email])
+    vote = """async ([url, email, genesis]) => {
+      const { Ballot } = await import(`${url}/protocol/client.mjs`);
+      const ballot = new Ballot(url, { genesis, keepLogin: true });
+      if (!ballot.user) await ballot.signIn(email, async () => prompt());
+      const [election] = await ballot.elections();
+      return ballot.vote(election, [[0]]).then(({ alreadyCast }) => alreadyCast, (error) => error.message);
+    }"""
+    async with example_page(pages, email) as page:
+        assert "another log" in await page.evaluate(vote, [pages.url, email, "00" * 32])
+        assert await page.evaluate(vote, [pages.url, email, pages.town.cluster.genesis.hash.hex().upper()]) is False
+    assert await pages.town.cast_count(election) == 1
+
+
 def check_casts(requests: Seen) -> None:
     """Ballots have an address of their own, where the browser never says who it is."""
     assert [request.path for request in requests if request.method == "POST"] == ["/api/votes"]

@@ -1,11 +1,11 @@
-"""What the JavaScript client makes of answers by name, and of a page without HTTPS."""
+"""What the JavaScript client makes of answers by name, of wrong arguments, and of a page without HTTPS."""
 
 import json
 
 import msgspec
 
 from tests.support import node
-from tests.support.named_answers import GRADED, HEAPED, LISTS, MARKS, RANKED, SCORE, SINGLE
+from tests.support.named_answers import MARKS, ONLY_JAVASCRIPT, RANKED, REFUSALS, SINGLE
 
 
 def readings(cases):
@@ -23,22 +23,53 @@ def readings(cases):
 
 
 def test_names_mean_what_they_do_in_python_and_marks_stay_as_they_are():
-    earlier_forms = [(question, marks, marks) for question, _, marks in MARKS]
-    earlier_forms += [(RANKED, marks, marks) for marks in ([0, -1, 0], [0, "Ada"], ["Jane Doe"], ["+Europa"])]
-    # Within a list, a plus sign has always been part of the written name.
-    names = [case for case in MARKS if isinstance(case[1], str) or "+" not in str(case[1])]
-    cases = [*names, (RANKED, "+Jane Doe", ["jane doe"]), (RANKED, ["Ada", "Jane"], [0, "Jane"]), *earlier_forms]
+    cases = [*MARKS, *ONLY_JAVASCRIPT]
     assert readings(cases) == [marks for _, _, marks in cases]
 
 
 def test_a_bad_answer_names_its_question_and_the_expected_form():
-    cases = [(SINGLE, answer) for answer in (1, [7], [0.5], ["Pear"], "+3", None, {"1": 1})]
-    cases += [(SCORE, answer) for answer in ("Mon", ["Mon", "Tue"], {"Mon": 6}, {"Wed": 1})]
-    cases += [(RANKED, "Adda"), (GRADED, {"Union": "Fair"}), (HEAPED, {"Ada": 10**12}), (LISTS, "Ada")]
-    errors = readings(cases)
-    for (question, _), error in zip(cases, errors, strict=True):
-        assert error.startswith(f'RangeError: question 1, "{question.text}": give ')
-    assert errors[0].endswith('a list with at most 1 of "2", "1", by name or by number')
+    for (question, answer, _), error in zip(REFUSALS, readings(REFUSALS), strict=True):
+        assert str(error).startswith(f'RangeError: question 1, "{question.text}": give '), answer
+    [number, text] = readings([(SINGLE, 1), (RANKED, ["1"])])
+    assert number.endswith('a list with at most 1 of "2", "1", by name or by number')
+    assert text.endswith('"1" is text: a number has no quotes')
+
+
+WRONG_ARGUMENTS = [
+    ("nodes", "new Ballot(null)"),
+    ("nodes", "new Ballot([])"),
+    ("casts", "new Ballot(server, { casts: 7 })"),
+    ("genesis", "new Ballot(server, { genesis: '5d3c' })"),
+    ("genesis", "new Ballot(server, { genesis: {} })"),
+    ("email", "ballot.signIn(null, ask)"),
+    ("askCode", "ballot.signIn('ada@example.org', '123456')"),
+    ("password", "ballot.register('ada@example.org', undefined, ask)"),
+    ("askSecondStep", "ballot.login('ada@example.org', 'secret', ask, '123456')"),
+    ("link", "ballot.signInWithLink()"),
+    ("code", "ballot.signInWithCode(1234)"),
+    ("status", "ballot.elections({ status: ['open'] })"),
+    ("id", "ballot.election()"),
+    ("id", "ballot.results({ title: 'Lunch' })"),
+    ("id", "ballot.receipt(7)"),
+    ("answers", "ballot.vote(id, 'Pear')"),
+    ("voter", "ballot.vote(id, ['Pear'], { voter: { id } })"),
+    ("from", "ballot.events({ from: 0 })"),
+    ("kinds", "ballot.events({ kinds: 'ElectionOpened' })"),
+    ("election", "ballot.events({ election: 7 })"),
+]
+
+
+def test_a_wrong_argument_is_named_before_any_request():
+    calls = ", ".join(f"async () => {call}" for _, call in WRONG_ARGUMENTS)
+    errors = node.evaluate(f"""
+        import {{ Ballot }} from "./web/protocol/client.mjs";
+        globalThis.fetch = () => process.exit(1);
+        const server = "https://vote.example.org";
+        const ballot = new Ballot(server);
+        const id = "A".repeat(22);
+        const ask = async () => "123456";
+        for (const call of [{calls}]) await call().catch((error) => console.log(JSON.stringify(error.message)));""")
+    assert [error.split()[0].rstrip(":") for error in errors] == [name for name, _ in WRONG_ARGUMENTS]
 
 
 def test_a_page_without_https_is_told_so_before_any_request():

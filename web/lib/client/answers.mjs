@@ -22,16 +22,19 @@ export function marksOf(questions, answers) {
   if (!Array.isArray(answers) || answers.length !== questions.length)
     throw new RangeError(`give a list with one answer for each question: ${quoted(questions.map(({ text }) => text))}`);
   return questions.map((question, place) => {
-    const marks = [numbered(question, answers[place]), answers[place]].find((reading) => isValid(question, reading));
-    if (!marks) throw new RangeError(`question ${place + 1}, "${question.text}": ${expectedForm(question)}`);
-    return marks;
+    const answer = answers[place];
+    const marks = numbered(question, answer);
+    if (isValid(question, marks)) return marks;
+    const digits = [answer].flat().find((mark) => isNumberAsText(question, mark));
+    const hint = digits === undefined ? "" : `, and "${digits}" is text: a number has no quotes`;
+    throw new RangeError(`question ${place + 1}, "${question.text}": ${expectedForm(question)}${hint}`);
   });
 }
 
 /** Replaces names by numbers. Whatever cannot be read becomes null. @param {Question} question @param {unknown} answer */
 function numbered(question, answer) {
-  if (typeof answer === "string") return isRated(question) ? null : [markOf(question, answer) ?? writtenName(answer)];
-  if (Array.isArray(answer)) return isRated(question) ? null : choices(question, answer);
+  if (typeof answer === "string") return isRated(question) ? null : [namedMark(question, answer) ?? null];
+  if (Array.isArray(answer)) return isRated(question) ? answer : choices(question, answer);
   if (!answer || Object.getPrototypeOf(answer) !== Object.prototype) return null;
   const entries = Object.entries(answer);
   if (!entries.length) return [];
@@ -42,11 +45,44 @@ function numbered(question, answer) {
   return choices(question, names);
 }
 
-/** Reads a list, in which any unknown text is a written name. @param {Question} question @param {any[]} answer */
+/** Reads a list of numbers, names and written names. @param {Question} question @param {any[]} answer */
 function choices(question, answer) {
-  const marks = answer.map((mark) => (typeof mark === "string" ? (markOf(question, mark) ?? mark) : mark));
+  const marks = answer.map((mark) => (typeof mark === "string" ? markInList(question, mark) : mark));
   if (takesVotes(question)) return marks.sort((first, second) => first - second);
-  return new Set(marks).size === marks.length ? marks : null;
+  const namedMarks = marks.filter((mark, place) => mark !== answer[place]);
+  return namedMarks.every((mark) => marks.indexOf(mark) === marks.lastIndexOf(mark)) ? marks : null;
+}
+
+/** Reads text within a list, where a written name needs no "+". @param {Question} question @param {string} text */
+function markInList(question, text) {
+  if (isNumberAsText(question, text)) return null;
+  return namedMark(question, text) ?? candidateLike(question, text) ?? text;
+}
+
+/** Reads an exact name, or a "+" and a written name. @param {Question} question @param {string} text */
+function namedMark(question, text) {
+  const mark = markOf(question, text);
+  if (mark !== undefined || !text.startsWith("+")) return mark;
+  const name = text.slice(1);
+  return candidateLike(question, name) ?? normalForm(name);
+}
+
+/**
+ * Returns the mark that counts for the option or declared candidate whose name is written here in any spelling.
+ * @param {Question} question @param {string} text
+ */
+function candidateLike({ writeIns, options, declared }, text) {
+  if (!writeIns) return undefined;
+  const name = normalForm(text);
+  const option = options.map(normalForm).indexOf(name);
+  if (option >= 0) return option;
+  return declared.map(normalForm).includes(name) ? name : undefined;
+}
+
+/** Tells whether this could be an option's number that came from a form. @param {Question} question @param {unknown} mark */
+function isNumberAsText(question, mark) {
+  const isDigits = typeof mark === "string" && /^\d+$/.test(mark.trim());
+  return isDigits && markOf(question, mark) === undefined && markable(question).includes(Number(mark));
 }
 
 /** @param {Question} question @param {Map<string, any>} answer */
@@ -64,10 +100,7 @@ function markOf(question, name) {
   return markable(question).find((number) => question.candidates[number] === name);
 }
 
-/** @param {string} text */
-const writtenName = (text) => (text.startsWith("+") ? normalForm(text.slice(1)) : null);
-
-/** @param {Question} question @param {unknown} marks */
+/** @param {Question} question @param {unknown} marks @returns {marks is Marks} */
 function isValid(question, marks) {
   const areMarks =
     Array.isArray(marks) && marks.every((mark) => typeof mark === "string" || Number.isSafeInteger(mark));

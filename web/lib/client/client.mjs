@@ -2,18 +2,31 @@
 // The client for a frontend of your own: sign in, cast a ballot, and know that it is recorded. See docs/reference/javascript.md.
 //
 // Every method throws Refused (decide by its `refusal`), NoAnswer (nothing was settled, so call it again), or Untrusted
-// (the nodes contradict themselves, so tell the voter).
+// (the nodes contradict themselves, so tell the voter). A wrong argument throws a TypeError or RangeError that names it.
 
+import { sha256 } from "../cryptography/sha256.mjs";
+import { hex } from "../format/bytes.mjs";
 import { readCode } from "../format/codes.mjs";
+import { parseFrame } from "../format/frame.mjs";
 import { loadVoting } from "../scheme/voter.mjs";
 import { Account, memory } from "./account.mjs";
 import { marksOf } from "./answers.mjs";
+import {
+  baseUrls,
+  eventOptions,
+  idOf,
+  requireFunction,
+  requireGenesis,
+  requireText,
+  requireWhose,
+} from "./arguments.mjs";
 import { keptVote, provenElection, sealBallot, standingOf } from "./casting.mjs";
 import { readAccepted } from "./changes.mjs";
 import { followEvents } from "./events.mjs";
 import { Log } from "./log.mjs";
 import { LoginStore } from "./login-store.mjs";
 import { NoAnswer, Refused, UnconfirmedRecovery, Untrusted } from "./nodes.mjs";
+import { demand, Reader } from "./reader.mjs";
 import { bestStore, lostRecordOf, lostVotes, memoryStore, partOf } from "./store.mjs";
 import { holderOf } from "./voting-code.mjs";
 
@@ -27,6 +40,7 @@ export { NoAnswer, Refused, UnconfirmedRecovery, Untrusted };
  *   votes are in ascending order, as in `[0, 0, 2]`, and party lists are numbered after the options.
  * @typedef {Answers[number] | string | Record<string, number | string>} Answer Such a list, or names: `"Pear"`,
  *   `["Pear", "Apple"]`, `{Pear: 5}` or `"+Written Name"`. Within a list, a written name needs no `+`.
+ * @typedef {import("./arguments.mjs").ElectionName} ElectionName
  * @typedef {import("#api").Schemas["ElectionView"]} Election
  * @typedef {import("#api").Schemas["ElectionList"]["elections"][number]} ListedElection
  * @typedef {import("#api").Schemas["ElectorView"]} Voter
@@ -35,8 +49,8 @@ export { NoAnswer, Refused, UnconfirmedRecovery, Untrusted };
  * @typedef {object} Options
  * @property {boolean} [keepLogin] The login survives a reload, and ends with the tab.
  * @property {string | string[]} [casts] Other addresses of the nodes, for ballots alone.
- * @property {Uint8Array} [genesis] The log's first entry as its operator publishes it; without it, the one that the nodes
- *   showed first.
+ * @property {string | Uint8Array} [genesis] The log's first entry as its operator publishes it: its hash in hex, or the
+ *   file. Without it, the one that the nodes showed first.
  * @property {string[]} [acceptedRecoveries] The hashes that the operator published after recovering the cluster from one
  *   node. Never take them from a node's answer or from an error.
  *
@@ -80,11 +94,12 @@ export class Ballot {
    * @param {Options} [options]
    */
   constructor(nodes, { casts = nodes, genesis, keepLogin = false, acceptedRecoveries = [] } = {}) {
-    const urls = baseUrls(nodes);
+    const urls = baseUrls("nodes", nodes);
+    requireGenesis(genesis);
     this.account = new Account(urls, keepLogin ? new LoginStore(false, true, `ballot login at ${urls[0]}`) : memory());
     this.account.followsRollbacks = true;
     this.#used = keepLogin ? inTab(`ballot elections at ${urls[0]}`) : /** @type {Kept<any>} */ (memory());
-    this.casts = baseUrls(casts);
+    this.casts = baseUrls("casts", casts);
     this.genesis = genesis;
     this.acceptedRecoveries = readAccepted(acceptedRecoveries);
   }
@@ -100,6 +115,8 @@ export class Ballot {
    * @returns {Promise<User>}
    */
   async register(email, password, askCode) {
+    requireText({ email, password });
+    requireFunction({ askCode });
     this.#beginLogin();
     const { challenge } = await this.account.post("/api/auth/register", { email, password });
     return enterCode(askCode, (code) => this.account.enter(challenge, code));
@@ -112,6 +129,8 @@ export class Ballot {
    * @returns {Promise<User>}
    */
   async login(email, password, askCode, askSecondStep) {
+    requireText({ email, password });
+    requireFunction({ askCode, ...(askSecondStep && { askSecondStep }) });
     this.#beginLogin();
     if (askSecondStep) this.account.askSecondStep = askSecondStep;
     const challenge = await this.account.askCodeWithPassword(email, password);
@@ -124,6 +143,8 @@ export class Ballot {
    * @returns {Promise<User>}
    */
   async signIn(email, askCode) {
+    requireText({ email });
+    requireFunction({ askCode });
     this.#beginLogin();
     const challenge = await this.account.askCode(email);
     return enterCode(askCode, (code) => this.account.enterToVote(challenge, code));
@@ -135,6 +156,7 @@ export class Ballot {
    * @returns {Promise<string>}
    */
   async signInWithLink(link) {
+    requireText({ link });
     this.#beginLogin();
     const [, election, secret] = link.match(/(?:#|%23)([\w-]{22})(?:\/|%2F)link(?:=|%3D)([\w-]+)/i) ?? [];
     if (!election) throw refused(422, "BadParameter", "this is not a personal link");
@@ -149,6 +171,7 @@ export class Ballot {
    * @returns {Promise<string[]>}
    */
   async signInWithCode(code) {
+    requireText({ code });
     this.#beginLogin();
     const { places } = await this.account.signInWithCode(typedCode(code));
     return places.map((/** @type {{election: string}} */ { election }) => election);
@@ -177,14 +200,16 @@ export class Ballot {
    * @param {{status?: Election["status"]}} [options] @returns {Promise<ListedElection[]>}
    */
   async elections({ status = "open" } = {}) {
+    requireText({ status });
     return (await this.account.get(/** @type {const} */ (`/api/elections?role=voter&status=${status}`))).elections;
   }
 
   /**
    * An election with its questions. Its `voters` are the members for whom this login may vote.
-   * @param {string} id @returns {Promise<Election>}
+   * @param {ElectionName} id @returns {Promise<Election>}
    */
   async election(id) {
+    id = idOf(id);
     const shown = await this.account.get(/** @type {const} */ (`/api/elections/${id}`));
     this.#seen.set(id, shown);
     this.#used.save({ ...this.#used.load(), [id]: shown.voters ?? [] });
@@ -194,10 +219,13 @@ export class Ballot {
   /**
    * Casts a ballot, and returns once a majority of the servers is proven to have recorded it. After NoAnswer, call it
    * again: the same ballot is sent. A vote that was cast stays as it is, and is sent again if a restore has lost it.
-   * @param {string} id @param {Answer[]} answers @param {Whose} [whose]
+   * @param {ElectionName} id @param {Answer[]} answers @param {Whose} [whose]
    * @returns {Promise<Recorded>}
    */
   async vote(id, answers, whose = {}) {
+    id = idOf(id);
+    if (answers && !Array.isArray(answers))
+      throw new RangeError("answers: give a list with one answer for each question");
     let { shown, member, code } = await this.#find(id, whose, this.#seen.get(id));
     // A sealed ballot is sent again without a request that names its voter.
     if (!(await keptVote(await this.#storeOf(member), shown))?.body) ({ shown, member } = await this.#find(id, whose));
@@ -252,9 +280,10 @@ export class Ballot {
   /**
    * The newest receipt of a vote that this login cast here, as the text of a file, even if a restore has lost the ballot.
    * With blind signatures, it shows the vote after the count.
-   * @param {string} id @param {Whose} [whose] @returns {Promise<string>}
+   * @param {ElectionName} id @param {Whose} [whose] @returns {Promise<string>}
    */
   async receipt(id, whose = {}) {
+    id = idOf(id);
     const found = this.user && (await this.#find(id, whose, this.#seen.get(id)));
     const earlier = await (await this.#device).load(id);
     const isOwn = !found || earlier?.castFor === found.member.id;
@@ -266,26 +295,27 @@ export class Ballot {
 
   /**
    * The receipts that `vote` has set aside to send a lost ballot again, the oldest first. They prove the loss.
-   * @param {string} id @param {Whose} [whose] @returns {Promise<string[]>}
+   * @param {ElectionName} id @param {Whose} [whose] @returns {Promise<string[]>}
    */
   async lostReceipts(id, whose = {}) {
+    id = idOf(id);
     const { member } = await this.#find(id, whose, this.#seen.get(id));
     return Promise.all((await lostVotes(await this.#storeOf(member), id)).map(receiptFile));
   }
 
-  /** The count with every round, and what it decides. @param {string} id @returns {Promise<Results>} */
-  results(id) {
-    return this.account.get(/** @type {const} */ (`/api/elections/${id}/results`));
+  /** The count with every round, and what it decides. @param {ElectionName} id @returns {Promise<Results>} */
+  async results(id) {
+    return this.account.get(/** @type {const} */ (`/api/elections/${idOf(id)}/results`));
   }
 
   /**
    * The ledger's events from the index `from` on, once and in order, as the nodes list them. It waits for new ones and
    * reconnects by itself, until the loop is left or `signal` aborts. Their `fields` need a login.
-   * @param {{from?: number, kinds?: string[], election?: string, signal?: AbortSignal}} [options]
+   * @param {{from?: number, kinds?: string[], election?: ElectionName, signal?: AbortSignal}} [options]
    * @returns {AsyncGenerator<import("#api").Schemas["LedgerEvent"], void>}
    */
-  events(options) {
-    return followEvents(this.account, options);
+  events(options = {}) {
+    return followEvents(this.account, eventOptions(options));
   }
 
   #beginLogin() {
@@ -305,14 +335,16 @@ export class Ballot {
    * @param {string} id @param {Whose} whose @param {Election} [known]
    * @returns {Promise<{shown: Election, member: Voter, code: string}>}
    */
-  async #find(id, { voter, code: typed }, known) {
+  async #find(id, whose, known) {
+    requireWhose(whose);
+    const { voter, code: typed } = whose;
     if (!this.user) throw refused(401, "NotAuthenticated", "sign in first");
     const shown = known ?? (await this.election(id));
     const [code, voters] = [typed ? typedCode(typed) : (this.account.keep.load()?.code ?? ""), shown.voters ?? []];
     const wanted = voter ?? (code ? await holderOf(code, voters) : undefined);
     const own = voters.filter(({ as_proxy: isProxy }) => !isProxy);
     const matching = wanted ? voters.filter((member) => member.id === wanted) : own;
-    if (!matching.length && known) return this.#find(id, { voter, code: typed });
+    if (!matching.length && known) return this.#find(id, whose);
     if (!matching.length) throw refused(403, "NotOnRoll", "this login cannot vote for this member");
     if (matching.length > 1) throw refused(409, "WhoseVote", "several members share this address: name one as `voter`");
     return { shown, member: matching[0], code };
@@ -346,9 +378,12 @@ export class Ballot {
   }
 
   #openLog() {
-    const { acceptedRecoveries } = this;
+    const { account, genesis, acceptedRecoveries } = this;
     this.#log ??= this.#device
-      .then((store) => Log.open(this.account.nodes, this.genesis, store, this.account, { acceptedRecoveries }))
+      .then(async (store) => {
+        const file = typeof genesis === "string" ? await genesisFileOf(account, genesis) : genesis;
+        return Log.open(account.nodes, file, store, account, { acceptedRecoveries });
+      })
       .catch((error) => {
         this.#log = null;
         throw error;
@@ -360,8 +395,14 @@ export class Ballot {
 /** @param {any} kept */
 const receiptFile = async (kept) => (await loadVoting(null, kept)).receiptFile(kept);
 
-/** @param {string | string[]} addresses */
-const baseUrls = (addresses) => [addresses].flat().map((url) => url.replace(/(^|[^/])(\/api)?\/*$/, "$1"));
+/** Fetches the genesis file that has this hash. Throws Untrusted. @param {Account} account @param {string} hash */
+async function genesisFileOf(account, hash) {
+  const file = await new Reader(account.nodes, account).genesis();
+  const [header] = parseFrame("genesis-file", file, 2);
+  const shownHash = hex(sha256(header));
+  demand(shownHash === hash.toLowerCase(), `the node has another log: its genesis is ${shownHash}`);
+  return file;
+}
 
 /** @template T @typedef {{load: () => T | null, save: (value: T | null) => void}} Kept */
 
