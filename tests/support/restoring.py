@@ -36,7 +36,7 @@ async def restored(town, backup=None):
         await _start(town)
 
 
-async def restore_town(town, backup=None, *, pause=False):
+async def restore_town(town, backup=None, *, pause: bool = False) -> str:
     """Returns what the operator is told. `town.recoveries` has the hashes that she would have published."""
     async with restored(town, backup) as node:
         recovery, report = await restore._go_on(node.settings, is_rehearsal=True, pause=pause)

@@ -31,7 +31,7 @@ export function typedAmount(typed) {
   const text = words
     .replace(MORE_THAN, ">")
     .replace(AT_LEAST, "")
-    .replace(HALF, (_, sign) => `${sign}1/2`);
+    .replace(HALF, (/** @type {string} */ _, /** @type {string} */ sign) => `${sign}1/2`);
   return /^\d{1,15}$/.test(text) ? Number(text) : asFraction(text);
 }
 
