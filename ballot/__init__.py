@@ -15,7 +15,6 @@ __version__ = "0.9.0.dev0"
 __all__ = [
     "Ballot",
     "Election",
-    "Event",
     "ListedElection",
     "NoAnswer",
     "Outcome",
@@ -23,13 +22,13 @@ __all__ = [
     "Refused",
     "Results",
     "Untrusted",
+    "VerifiedEvent",
 ]
 
 if TYPE_CHECKING:
     from .scripting import (
         Ballot,
         Election,
-        Event,
         ListedElection,
         NoAnswer,
         Outcome,
@@ -37,6 +36,7 @@ if TYPE_CHECKING:
         Refused,
         Results,
         Untrusted,
+        VerifiedEvent,
     )
 else:
 

@@ -167,6 +167,8 @@ def _responder(
             limit = services.settings.max_roll if operation.long_body else services.settings.max_body
             given["body"] = await read_json(req, shape, limit)
         await services.access.admit(req, fields.get("election"))
+        if operation.is_lasting:
+            await services.second_step.admit_lasting_change(req)
         given.setdefault("user", user if req.context.bearer else b"")  # Unless the path names one.
         resp.status = operation.statuses[0]
         if operation.answer is not None:

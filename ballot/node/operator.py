@@ -16,13 +16,19 @@ from ..ledger.members import orders as members
 from ..ledger.members.changes import VOTERS_BEHIND
 from ..mail.address import BadAddress, normal_address
 from ..mail.bounce import Bounce
+from ..mail.letter import letter, word
+from ..mail.outbox import Outbox
+from ..mail.provider import Provider
 from ..projections.db.rows import Values, select
+from ..redis_clients import make_redis
 from ..voting import commands as c
-from .config import Settings
+from .config import ConfigError, Settings
+from .mail_sender import make_mailer
 
 CATCH_UP_POLL_S = 0.5
 ANNOUNCED_POLL_S = 0.05
 SIGNING_TIMEOUT_S = 15.0
+MAIL_PATIENCE_S = 20.0
 UNSIGNED = "a majority of the nodes did not sign for it"
 
 
@@ -56,6 +62,21 @@ async def disable_second_step(settings: Settings, email: str) -> None:
     if not basis:
         raise OperatorError(f"{email} has no second step")
     await record(settings, c.DisableSecondStep(secrets.token_bytes(16), user, tag, basis, by_operator=True))
+
+
+async def mail_second_step_off(settings: Settings, email: str) -> str:
+    """Tells an account's owner that its second step is off. Returns why the mail may not have left, if so."""
+    link = f"{settings.site_url}/manage/#account"
+    warning = letter("second_step_warning", "en", warning=word("second_step_off_by_operator", "en"), link=link)
+    try:
+        mailer = make_mailer(settings)
+    except ConfigError as error:
+        return str(error)
+    async with make_redis(settings.redis_url) as redis:
+        outbox = Outbox(Provider(mailer, redis, settings.mail_limits), settings.mail_from)
+        delivery = await outbox.send(normal_address(email), warning, MAIL_PATIENCE_S)
+        await outbox.drain(0)
+    return "" if delivery.state == "sent" else delivery.reason or delivery.state
 
 
 def _tag_of(settings: Settings, email: str) -> bytes:

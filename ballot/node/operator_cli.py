@@ -63,11 +63,13 @@ def operator_disable_second_step(email: str) -> None:
 
     Whoever reads that mailbox can then act as its owner, so first make sure who asks, and not by email.
     """
-    from .operator import disable_second_step
+    from .operator import disable_second_step, mail_second_step_off
 
     with in_one_line():
         asyncio.run(disable_second_step(settings_or_exit(), email))
     click.echo(f"{email} has no second step now, and must sign in again. The account's API keys go on working.")
+    if failure := asyncio.run(mail_second_step_off(settings_or_exit(), email)):
+        click.echo(f"Warning: the email that tells the owner may not have been sent: {failure}", err=True)
 
 
 @operator.command("clock", short_help="Check the node's time, or accept the machine's.")

@@ -7,12 +7,11 @@ audit.
 from ..client.api import NoAnswer, Refused
 from ..client.trust import Untrusted
 from .client import Ballot
-from .records import Election, Event, ListedElection, Outcome, Recorded, Results
+from .records import Election, ListedElection, Outcome, Recorded, Results, VerifiedEvent
 
 __all__ = [
     "Ballot",
     "Election",
-    "Event",
     "ListedElection",
     "NoAnswer",
     "Outcome",
@@ -20,4 +19,5 @@ __all__ = [
     "Refused",
     "Results",
     "Untrusted",
+    "VerifiedEvent",
 ]

@@ -43,7 +43,7 @@ from .auditing import recount
 from .elections import ROLES, listed_elections, proven_election
 from .following import proven_events
 from .outcomes import outcomes_in
-from .records import Election, Event, ListedElection, Outcome, Recorded, Results
+from .records import Election, ListedElection, Outcome, Recorded, Results, VerifiedEvent
 from .roll import Voters, members_in, roll_size_in
 from .session import AskCode, BlockingSession
 from .voting import cast_vote
@@ -94,15 +94,25 @@ class Ballot:
         require_function("ask_code", ask_code)
         self._session.register(text("email", email), text("password", password), ask_code)
 
-    def login(self, email: str, password: str, ask_code: AskCode, ask_second_step: AskCode | None = None) -> None:
+    def login(
+        self,
+        email: str,
+        password: str,
+        ask_code: AskCode,
+        ask_second_step: AskCode | None = None,
+        *,
+        second_step_again: bool = False,
+    ) -> None:
         """Logs in as `sign_in` does, but with the account's roles. The password is empty if the account has none.
 
-        If it has a second step, `ask_second_step` returns a code from its authenticator app, or a recovery code.
+        If it has a second step, `ask_second_step` returns a code from its authenticator app, or a recovery code. With
+        `second_step_again`, it is called again before a lasting change, if the last code is over five minutes old.
         """
         require_function("ask_code", ask_code)
         if ask_second_step:
             require_function("ask_second_step", ask_second_step)
         self._session.use_second_step(ask_second_step)
+        self._session.api.second_step_again = second_step_again
         self._session.enter_by_mail(text("email", email), optional_text("password", password), ask_code, voting=False)
 
     def sign_in(self, email: str, ask_code: AskCode) -> None:
@@ -203,7 +213,7 @@ class Ballot:
 
     def events(
         self, *, start: int = 1, kinds: Sequence[str] = (), election: ElectionName = "", follow: bool = True
-    ) -> Iterator[Event]:
+    ) -> Iterator[VerifiedEvent]:
         """Yields the ledger's events from the index `start` on, once and in order, each proven by the log.
 
         It waits for new ones, unless `follow` is false. After NoAnswer, call it again from the next index.

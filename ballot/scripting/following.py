@@ -15,7 +15,7 @@ from ..ledger.format.base64url import b64
 from ..ledger.format.entry import Entry
 from ..voting.readable import EventFilter, LedgerEvent, describe
 from .arguments import with_query
-from .records import Event
+from .records import VerifiedEvent
 from .session import BlockingSession
 
 PAGE_SIZE = 500
@@ -37,7 +37,7 @@ def proven_events(
     start: int,
     *,
     follow: bool,
-) -> Iterator[Event]:
+) -> Iterator[VerifiedEvent]:
     """Yields each matching event from the index `start` on, once and in order. Raises Untrusted, Refused, NoAnswer.
 
     It reads the entries between them too, so a node cannot leave one out. Nothing is locked while the caller has an
@@ -72,13 +72,13 @@ async def _page_from(api: Api, wanted: EventFilter, first: int) -> _Page:
     return page
 
 
-def _events_in(entries: list[Entry], wanted: EventFilter, page: _Page) -> Iterator[Event]:
+def _events_in(entries: list[Entry], wanted: EventFilter, page: _Page) -> Iterator[VerifiedEvent]:
     is_void = {event.index: event.void for event in page.events}
     for entry in filter(wanted.matches, entries):
         if entry.index not in is_void:
             raise Untrusted(f"the list of events leaves out entry {entry.index}")
         event = describe(entry, void=is_void[entry.index], whole=True)
-        yield Event(
+        yield VerifiedEvent(
             index=event.index,
             time=datetime.fromisoformat(event.time),
             kind=event.kind,

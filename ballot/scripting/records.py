@@ -32,7 +32,7 @@ class ListedElection:
 
 
 @dataclass(frozen=True)
-class Event:
+class VerifiedEvent:
     """Entry `index` of the log, which proves everything here but `void`. A void event broke a rule and changed nothing.
 
     `meaning` is empty unless it says better than `kind` what happened. `fields` is empty for an unknown kind.

@@ -4,6 +4,7 @@ Nobody learns here whether an address has an account: the work and the answer ar
 background.
 """
 
+import hmac
 import ipaddress
 import logging
 import secrets
@@ -15,7 +16,7 @@ from falcon.asgi import Request, Response
 
 from ...ledger.format.base64url import b64
 from ...ledger.format.entry import decode_map
-from ...ledger.format.frame import u64
+from ...ledger.format.frame import frame, u64
 from ...mail.letter import Language
 from ...projections.accounts import api_keys, people
 from ...projections.db.private import address_in
@@ -33,6 +34,8 @@ from ..signin.access import erased
 from ..signin.codes import ENTER, RESET, Asked, Asker, Pending, Use, wrong_code
 from ..signin.passwords import check_strength, prehash
 from ..signin.provider import RETURN_PATH
+from ..signin.recent_codes import Proof, Scope
+from ..signin.second_step import RESET_PREFIX
 from ..signin.tokens import ONLY_FOR_VOTING, login_of
 from .trial_cluster import LocalState
 
@@ -56,10 +59,10 @@ class User(msgspec.Struct, frozen=True):
 
 
 class Entrant(NamedTuple):
-    """Somebody who may begin a login. `second_step_at` is as in `Bearer`."""
+    """Somebody who may begin a login."""
 
     user: User
-    second_step_at: int = 0
+    proof: Proof
 
 
 class Asking(NamedTuple):
@@ -201,13 +204,18 @@ class Accounts:
         lasts for days, so it never gets around a password.
         """
         codes, asked = self._services.codes, asked._replace(body=b"voting" if voting else b"")
+        second_step = self._services.second_step
 
         async def confirm() -> bytes:
             async with codes.check(ENTER, asked.challenge, asked.code) as (pending, _):
                 await self._require_provider(pending.tag)
                 needs_no_password = voting and pending.what != "welcome"
                 user = await self._whoever(pending, None if needs_no_password else password)
-                second_step_at = 0 if voting else await self._services.second_step.require(req, user)
+                second_step_at, factor = Proof() if voting else await second_step.require(req, user, takes_pass=True)
+                if factor:
+                    await second_step.recent_codes.note(
+                        Scope("repeated sign-in", asked.challenge, second_step_at), factor
+                    )
                 await self._confirmed(client, pending)
             log.info("code accepted", extra={"use": pending.what, "user": user.hex()})
             return user + (u64(second_step_at) if second_step_at else b"")  # Older nodes expect only the user.
@@ -216,8 +224,12 @@ class Accounts:
         user = outcome[:USER_BYTES]
         if await self._ask(queries.account_by_user, user) is None:
             await self._services.position.ask_majority()  # Another node may have made the account just now.
+        proof = Proof(int.from_bytes(outcome[USER_BYTES:]))
+        if proof.second_step_at:
+            scope = Scope("repeated sign-in", asked.challenge, proof.second_step_at)
+            proof = proof._replace(factor=await second_step.recent_codes.factor(scope))
         try:
-            return Entrant(await self.user(user, voting=voting), int.from_bytes(outcome[USER_BYTES:]))
+            return Entrant(await self.user(user, voting=voting), proof)
         except Refused as error:
             raise Refused("CodeExpired", "the account was erased since") from error
 
@@ -329,16 +341,22 @@ class Accounts:
                 check_strength(password, pending.address)
                 await self._services.position.ask_majority()  # The second step may have been turned on just now.
                 await self._refuse_outdated(pending)
-                await self._services.second_step.require(req, pending.user)
+                proof = await self._services.second_step.require(req, pending.user)
                 tag = pending.tag
                 ended = await self.end_api_keys(pending.user)  # First, so that no failure leaves them working.
                 await self._set_password(command, pending.user, tag, password)
                 ended += await self.end_api_keys(pending.user)  # A login may have created another until now.
             self._services.outbox.post(pending.address, "changed", language, keys=", ".join(ended))
+            await self._services.second_step.note_pass(self.sign_in_pass(asked), proof)
             await self._confirmed(client, pending)
             return tag
 
         return self._services.devices.issue(await codes.once(asked, set_password))
+
+    def sign_in_pass(self, reset: Asked) -> str:
+        """Derives the pass of a reset, so that a repeated request gets the same one. Only the nodes can do that."""
+        fields = frame("sign-in pass", reset.challenge, reset.code.encode())
+        return RESET_PREFIX + hmac.digest(self._services.deps.otp_key, fields, "sha256").hex()
 
     async def change_password(
         self, req: Request, user: bytes, old: str, new: str, refresh_token: str, language: Language
@@ -417,8 +435,7 @@ class Accounts:
         bearer = req.context.bearer
         if bearer.voting:
             raise Refused("OnlyForVoting", ONLY_FOR_VOTING)
-        if not await self._services.refresh_tokens.is_listed(bearer.user, bearer.login):
-            raise Refused("InvalidToken", "this login has ended: sign in again")
+        await self._services.refresh_tokens.require_listed(bearer)
 
     async def account_of(self, user: bytes) -> queries.AccountRow:
         """Returns the account that a token names. Raises Refused(InvalidToken)."""

@@ -7,6 +7,7 @@ from falcon.asgi import Request, Response
 from ...ledger.format.base64url import b64
 from ...mail.letter import Kind
 from ...mail.notices import Occasion, letterhead
+from ...projections.elections import queries
 from ...voting import commands as c
 from ...voting.election.committee import Seat
 from ..plumbing.limits import Limit
@@ -16,6 +17,7 @@ from ..signin.permissions import known_election, own_election, own_meeting
 from .accounts import Accounts
 from .agenda import name_teller
 from .meeting_sync import pass_on
+from .role_mail import mail_admins
 from .texts import tidy_line
 
 APPOINTMENTS = Limit(200, 3600)
@@ -64,7 +66,10 @@ async def hand_over(services: Services, req: Request, user: bytes, election: byt
     if (meeting := (await services.ask(known_election, election)).meeting) and meeting != election:
         raise Refused("InAMeeting", f"hand over its meeting, {b64(meeting)}: the votes follow")
     successor = await Accounts(services).welcome(address)
+    had_role = "organiser" in await services.ask(queries.roles, successor)
     await services.record(c.GrantRole(derive_id(req, user, f"role {successor.hex()}"), successor, "organiser", user))
+    if not had_role:
+        await mail_admins(services, req, successor, given="organiser")
     await services.record(c.HandOver(derive_id(req, user, successor.hex()), election, user, successor))
     await pass_on(services, election, user)
     await _welcome(services, address, "organiser", election)

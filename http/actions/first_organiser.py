@@ -21,10 +21,10 @@ async def appoint_first_organiser(
         raise Refused("LinkUsed", "this link was used before: sign in with your address instead")
     try:
         user = await accounts.welcome(address)
-        second_step_at = await services.second_step.require(req, user)
+        proof = await services.second_step.require(req, user)
         for role in ROLES:
             await services.record(c.GrantRole(secrets.token_bytes(16), user, role, b""))
     except Exception:
         state.restore_link()
         raise
-    return Entrant(await accounts.user(user), second_step_at)
+    return Entrant(await accounts.user(user), proof)

@@ -22,6 +22,7 @@ import msgspec
 from falcon.asgi import Request
 
 from ...voting.election.api_keys import ApiKeyScope
+from .lasting import LASTING_CHANGES
 from .parse import JSON, Input
 from .problems import REFUSALS, Refused
 
@@ -51,6 +52,7 @@ RENEWED_FIELDS = frozenset(
 """The fields and parameters that a retry may renew and still be the same request."""
 
 SECOND_STEP_HEADER = "Second-Step"
+SECOND_STEP_AGAIN_HEADER = "Second-Step-Again"
 SECOND_STEP_REFUSALS = "SecondStepNeeded WrongSecondStep AccountChanged UnknownUser"
 
 Method = TypeVar("Method", bound=Callable[..., Awaitable[Any]])
@@ -135,6 +137,10 @@ class Operation:
         return self.who == "user" and not (self.by_code or self.by_trustee_link or self.by_api_key)
 
     @property
+    def is_lasting(self) -> bool:
+        return self.id in LASTING_CHANGES
+
+    @property
     def api_key_scopes(self) -> tuple[ApiKeyScope, ...]:
         """The scopes of the API keys that may do this."""
         if not self.takes_api_key:
@@ -189,7 +195,7 @@ class Operation:
             yield "RoleMissing"
         if self.who in ("guest", "user", "organiser", "admin"):
             yield "OnlyForVoting"
-        if self.needs_second_step:
+        if self.needs_second_step or self.is_lasting:
             yield from SECOND_STEP_REFUSALS.split()
         if "order" in self.takes:
             yield from ("OrderMissing", "BadOrder", "OrderOutOfTurn", "OrderExpired")

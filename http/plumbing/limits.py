@@ -18,6 +18,7 @@ from .problems import Refused
 
 T = TypeVar("T")
 RATE_HEADERS = ("RateLimit-Limit", "RateLimit-Remaining", "RateLimit-Reset")
+APP_GUESSES = ("guess-app", "guess-app-day")
 ENDLESS = 1 << 30
 
 # KEYS: counters. ARGV: for each, its limit and its time in ms. Counts one more on all of them, or on none if one is
@@ -111,7 +112,11 @@ class Guesses(Limits):
 
     async def begin_app_code(self, account: str) -> list[str]:
         """Counts a guess at the code of an authenticator app, from anywhere. Otherwise as `begin`."""
-        return await self._begin(account, {"guess-app": "", "guess-app-day": ""})
+        return await self._begin(account, dict.fromkeys(APP_GUESSES, ""))
+
+    async def forgive_app_codes(self, account: str) -> None:
+        """Lets the account's app work again, however many wrong codes were tried."""
+        await self._redis.delete(*(self.name(what, account, "") for what in APP_GUESSES))
 
     async def _begin(self, account: str, counted: Mapping[str, str]) -> list[str]:
         limits = {self.name(what, account, who): self._limits[what] for what, who in counted.items()}

@@ -11,7 +11,7 @@ import msgspec
 from msgspec.inspect import Field, Metadata, StructType, type_info
 
 from ...voting.counting import METHODS
-from ..plumbing.describe import KEY, SECOND_STEP_HEADER, Body, Media, Operation, route
+from ..plumbing.describe import KEY, SECOND_STEP_AGAIN_HEADER, SECOND_STEP_HEADER, Body, Media, Operation, route
 from ..plumbing.limits import RATE_HEADERS
 from ..plumbing.parse import B64, CSV, JSON, OCTETS, PDF, TEXT, XLSX, b64_pattern
 from ..plumbing.problems import MEDIA_TYPE, REFUSALS, Problem
@@ -84,6 +84,13 @@ PARAMETERS: Document = {
         "in": "header",
         "description": "A code from the account's authenticator app, or a recovery code. After `SecondStepNeeded`, "
         "send the same request again with it.",
+        "schema": {"type": "string"},
+    },
+    "SecondStepAgain": {
+        "name": SECOND_STEP_AGAIN_HEADER,
+        "in": "header",
+        "description": "With `1`, a login that this request begins is asked for its second step again before a lasting "
+        "change, unless it has given a code in the last five minutes.",
         "schema": {"type": "string"},
     },
 }
@@ -228,6 +235,8 @@ def _parameters(operation: Operation) -> list[Document]:
     shared += ["Consistency"] if operation.method == "get" else []
     shared += ["IdempotencyKey"] if operation.appends else []
     shared += ["SecondStep"] if "SecondStepNeeded" in operation.may_refuse else []
+    begins_login = getattr(operation.answer, "__name__", "") in ("TokenSet", "RecoveryCodes")
+    shared += ["SecondStepAgain"] if begins_login and "SecondStep" in shared else []
     return found + [{"$ref": f"#/components/parameters/{name}"} for name in shared]
 
 

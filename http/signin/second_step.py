@@ -2,27 +2,34 @@
 
 A login with roles passes it when it begins, and its tokens name the entry with the app's secret. They count only while
 that entry is the account's. So turning it on or off, or replacing the app, also ends a login that Redis has missed.
+A login that `asks_again` also needs a code of the last five minutes for a lasting change.
 """
 
 from __future__ import annotations
 
 import logging
 import secrets
+from contextlib import suppress
+from hashlib import sha256
 from time import time
 from typing import TYPE_CHECKING
 
 from falcon.asgi import Request
 from redis.asyncio import Redis
+from redis.exceptions import RedisError
 
 from ...ledger.errors import Unavailable
 from ...ledger.format.base64url import b64
+from ...mail.letter import choose_language, word
+from ...projections.accounts import people
 from ...projections.elections import queries
 from ...voting import commands as c
-from ...voting.election.second_step import RecoveryPart, SecondStepEnabled
+from ...voting.election.second_step import RECOVERY_CODES, RecoveryPart, SecondStepEnabled
 from ..plumbing.describe import SECOND_STEP_HEADER
 from ..plumbing.limits import Guesses
 from ..plumbing.problems import Refused
 from .authenticator import APP_CODE, DRIFT_STEPS, STEP_S, compact, matching_step, recovery_hash
+from .recent_codes import Factor, Proof, RecentCodes, Scope
 from .tokens import Bearer
 
 if TYPE_CHECKING:
@@ -30,8 +37,11 @@ if TYPE_CHECKING:
 
 log = logging.getLogger("ballot.auth")
 
-PASSED_S = 300
-"""For how many seconds a login for voting is not asked again."""
+RESET_PREFIX = "reset."
+"""Begins what a password reset gives in return for its code. The next sign-in sends it in place of another."""
+ALARMING_GUESSES = 5
+"""The owner gets a mail when this many wrong codes of the app were tried within a day."""
+DAY_S = 86_400
 USED_S = 2 * (2 * DRIFT_STEPS + 1) * STEP_S
 """A used code is remembered for twice as long as any node could accept it."""
 
@@ -51,7 +61,7 @@ class SecondStep:
 
     def __init__(self, services: Services, redis: Redis) -> None:
         self._services = services
-        self._redis = redis
+        self.recent_codes = RecentCodes(redis, services.limits)
         self._guesses = Guesses(redis, services.deps.otp_key, services.settings.limits)
         self._use_step = redis.register_script(_USE_STEP)
 
@@ -67,40 +77,85 @@ class SecondStep:
             self._services.position.require_current()
             raise Refused("InvalidToken", "the account's second step was changed since this login began: sign in again")
         if req.context.operation.needs_second_step:
-            name = self._services.limits.name("second-step", bearer.login.hex(), str(second_step_at))
-            if not await self._redis.exists(name):
-                await self.require(req, bearer.user)
-                await self._redis.set(name, 1, ex=PASSED_S)
+            await self.require_recent_code(req, bearer, second_step_at)
             req.context.second_step_at = second_step_at
 
-    async def require(self, req: Request, user: bytes) -> int:
-        """Uses up the request's code if the account has a second step. Returns the entry with its secret, or 0.
+    async def admit_lasting_change(self, req: Request) -> None:
+        """Asks an admitted login for a recent code, if it `asks_again`. Raises what `admit` does."""
+        bearer = req.context.bearer
+        if not bearer.asks_again or bearer.voting:  # `admit` has asked a login for voting.
+            return
+        # If Redis has lost this login, it may also have lost that its owner ended it.
+        with suppress(RedisError):
+            await self._services.refresh_tokens.require_listed(bearer)
+        if bearer.second_step_at:
+            await self.require_recent_code(req, bearer, bearer.second_step_at)
+
+    async def require_recent_code(self, req: Request, bearer: Bearer, second_step_at: int) -> None:
+        """Uses up the request's code, unless its login has given one just now. Raises what `require` does."""
+        scope = Scope("login", bearer.login, second_step_at)
+        if not await self.recent_codes.factor(scope) and (proof := await self.require(req, bearer.user)).factor:
+            await self.recent_codes.note(scope, proof.factor)
+
+    async def require_for_change(self, req: Request, account: queries.AccountRow) -> Factor:
+        """Uses up the request's code before the second step itself changes. Raises what `require` does.
+
+        Whoever has just signed in with a recovery code needs none, because it may have been her last.
+        """
+        login = req.context.bearer.login
+        sign_in = Scope("recovery sign-in", login, account.second_step_at)
+        if not _code_in(req) and await self.recent_codes.factor(sign_in):
+            return "recovery"
+        factor = await self._use_code(req, account)
+        await self.recent_codes.note(Scope("login", login, account.second_step_at), factor)
+        return factor
+
+    async def require(self, req: Request, user: bytes, *, takes_pass: bool = False) -> Proof:
+        """Uses up the request's code if the account has a second step. With `takes_pass`, a reset's pass will do.
 
         Raises Refused(SecondStepNeeded, WrongSecondStep, AccountChanged), Unavailable, RedisError.
         """
         account = await self._services.ask(queries.account_by_user, user)
         if account is None or not account.second_step_at:
-            return 0
-        await self.require_code(req, account)
-        return account.second_step_at
+            return Proof()
+        if takes_pass and _code_in(req).startswith(RESET_PREFIX):
+            factor = await self.recent_codes.take(_pass_scope(_code_in(req), account.second_step_at))
+            if not factor:
+                raise _code_needed()
+            return Proof(account.second_step_at, factor)
+        return Proof(account.second_step_at, await self._use_code(req, account))
 
-    async def require_code(self, req: Request, account: queries.AccountRow) -> None:
-        """Uses up the request's code for an account that has a second step. Raises what `require` does."""
-        code = compact(req.get_header(SECOND_STEP_HEADER) or "")
+    async def note_sign_in(self, login: bytes, proof: Proof) -> None:
+        """Lets the code that began a login count for it."""
+        if proof.factor:
+            await self.recent_codes.note(Scope("login", login, proof.second_step_at), proof.factor)
+        if proof.factor == "recovery":
+            await self.recent_codes.note(Scope("recovery sign-in", login, proof.second_step_at), proof.factor)
+
+    async def note_pass(self, sign_in_pass: str, proof: Proof) -> None:
+        """Lets a reset's code count once more, for the sign-in that sends this pass."""
+        if proof.factor:
+            await self.recent_codes.note(_pass_scope(sign_in_pass, proof.second_step_at), proof.factor)
+
+    async def _use_code(self, req: Request, account: queries.AccountRow) -> Factor:
+        code = _code_in(req)
         if not code:
-            detail = f"send a code from the authenticator app, or a recovery code, in the header {SECOND_STEP_HEADER}"
-            raise Refused("SecondStepNeeded", detail)
-        if APP_CODE.fullmatch(code):
-            await self._use_app_code(account, code)
+            raise _code_needed()
+        factor: Factor = "app" if APP_CODE.fullmatch(code) else "recovery"
+        if factor == "app":
+            await self._use_app_code(req, account, code)
         else:
             await self._use_recovery_code(account, code)
+            await self._warn_owner(req, account, "recovery_code_used", count=str(codes_left(account) - 1))
+            await self._guesses.forgive_app_codes(_guess_counter(account))
         log.info("second step passed", extra={"user": account.user_id.hex()})
+        return factor
 
     async def use_step(self, secret: str, step: int) -> bool:
         """Uses up the codes of this time step and all earlier ones. Returns False if that was done before."""
         return bool(await self._use_step(keys=[self._services.limits.name("app", secret)], args=[step, USED_S]))
 
-    async def _use_app_code(self, account: queries.AccountRow, code: str) -> None:
+    async def _use_app_code(self, req: Request, account: queries.AccountRow, code: str) -> None:
         services = self._services
         part = await services.ask(services.private.read, account.second_step_at, SecondStepEnabled.Private)
         if part is None:
@@ -108,6 +163,8 @@ class SecondStep:
         guess = await self._count_guess(account)
         step = matching_step(part.secret, code, time())
         if step is None:
+            if await services.limits.count(DAY_S, "wrong app code", _guess_counter(account)) == ALARMING_GUESSES:
+                await self._warn_owner(req, account, "second_step_guessed")
             raise _wrong_code(account)
         if not await self.use_step(part.secret, step):
             await self._guesses.take_back(guess)
@@ -115,9 +172,9 @@ class SecondStep:
         await self._guesses.right(guess)
 
     async def _count_guess(self, account: queries.AccountRow) -> list[str]:
-        """Counts for each secret anew. The refusal is no 429, after which clients would only wait."""
+        """Counts a guess. The refusal is no 429, after which clients would only wait."""
         try:
-            return await self._guesses.begin_app_code(f"{b64(account.user_id)} {account.second_step_at}")
+            return await self._guesses.begin_app_code(_guess_counter(account))
         except Refused as error:
             minutes = -(-int(error.headers["Retry-After"]) // 60)
             detail = f"too many wrong codes: use a recovery code, or try again in {minutes} min"
@@ -138,7 +195,41 @@ class SecondStep:
             c.UseRecoveryCode(command, account.user_id, account.tag, account.recovery_codes_at, number)
         )
 
+    async def _warn_owner(self, req: Request, account: queries.AccountRow, warning: str, **values: str) -> None:
+        """Mails the account's owner the phrase `warning`."""
+        services = self._services
+        language = choose_language(req.get_header("Accept-Language") or "")
+        text = word(warning, language, **values)
+        link = f"{services.settings.site}/manage/#account"
+        for address in await services.ask(people.addresses_of, services.private, [account.user_id]):
+            services.outbox.post(address, "second_step_warning", language, warning=text, link=link)
+
+
+def codes_left(account: queries.AccountRow) -> int:
+    """Counts the recovery codes that still work."""
+    return RECOVERY_CODES - account.used_recovery_codes.bit_count() if account.second_step_at else 0
+
+
+def _code_in(req: Request) -> str:
+    return compact(req.get_header(SECOND_STEP_HEADER) or "")
+
+
+def _guess_counter(account: queries.AccountRow) -> str:
+    """Names the count of guesses, which begins anew with each secret."""
+    return f"{b64(account.user_id)} {account.second_step_at}"
+
+
+def _pass_scope(sign_in_pass: str, second_step_at: int) -> Scope:
+    return Scope("sign-in after a reset", sha256(sign_in_pass.encode()).digest(), second_step_at)
+
+
+def _code_needed() -> Refused:
+    detail = f"send a code from the authenticator app, or a recovery code, in the header {SECOND_STEP_HEADER}"
+    return Refused("SecondStepNeeded", detail)
+
 
 def _wrong_code(account: queries.AccountRow) -> Refused:
     log.info("second step refused", extra={"user": account.user_id.hex()})
-    return Refused("WrongSecondStep", "this is neither the app's present code nor a recovery code")
+    return Refused(
+        "WrongSecondStep", "this is neither the app's present code nor a recovery code: check the phone's clock"
+    )

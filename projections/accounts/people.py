@@ -133,6 +133,11 @@ async def role_holders(connection: Connection) -> list[bytes]:
     return await column(connection, query)
 
 
+async def admins(connection: Connection) -> list[bytes]:
+    """Lists the users who are admins now."""
+    return await column(connection, "select user_id from roles where role = 'admin' and withdrawn_at is null")
+
+
 async def with_second_step(connection: Connection) -> list[bytes]:
     """Lists the users who have turned the second step on."""
     return await column(connection, "select user_id from accounts where second_step_at > 0")

@@ -14,6 +14,11 @@ HEAD = Letterhead("Ruderclub „Reiher“ 123456 e. V.", "Выборы 市長 $t
 VALUES = {
     "keys": "Nightly <b>list",
     "change": "It is <b>on.",
+    "warning": "A code was used.",
+    "admin": "ann@example.org",
+    "person": "ben@example.org",
+    "given": "organiser",
+    "taken": "trustee",
     "predecessor": "sue@example.org",
     "successor": "tom@example.org",
     "place": "The boathouse",

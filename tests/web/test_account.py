@@ -45,11 +45,17 @@ async def keep_codes(page):
     async with page.expect_download() as download:
         await press(page, "Save as a file")
     assert (await (await download.value).path()).read_text().split()[-10:] == codes
+    await page.reload()
+    await says(page, "New recovery codes wait")
+    await look(page, "account-pending")
+    await press(page, "Finish this")
+    await expect(page.locator(".recovery-codes li")).to_have_text(codes)
     await press(page, "I have kept them")
+    await says(page, "Your new recovery codes work now")
     return codes
 
 
-async def test_an_organiser_turns_it_on_loses_her_phone_and_gets_back_in(pages, clock):
+async def test_an_organiser_turns_it_on_loses_her_phone_and_gets_back_in(pages, clock, monkeypatch):
     town = pages.town
     owner, _ = await organiser(town)
     await create(owner)
@@ -63,6 +69,11 @@ async def test_an_organiser_turns_it_on_loses_her_phone_and_gets_back_in(pages, 
         await says(other_tab, "It is off")
         await page.bring_to_front()
         await press(page, "Turn the second step on")
+        secret = await page.locator("#app-secret").inner_text()
+        monkeypatch.setattr("ballot.http.routes.second_step.FRESH_S", 0)
+        await page.reload()
+        await press(page, "Finish this")
+        await expect(page.locator("#app-secret")).to_have_text(secret)
         await page.get_by_label("The six digits").fill("12")
         await confirm(page, "Use this app")
         await says(page, "This is not the code that the new entry", "Nightly list")
@@ -71,17 +82,26 @@ async def test_an_organiser_turns_it_on_loses_her_phone_and_gets_back_in(pages, 
         await says(page, "You have 10 recovery codes left", "You are not signed in anywhere else")
         await expect(page.get_by_label("This is my own device")).to_be_checked()
         await says(other_tab, "It is on")
-    async with pages.at(ACCOUNT, "phone") as page:
+    async with pages.at("/manage/", "phone") as page:
         await sign_in(page, town, owner.email)
         await confirm(page, "Cancel")
         await says(page, "This needs a code from your authenticator app")
         await press(page, "Continue")
         await give_second_step(page, "ü")
-        await expect(page.get_by_role("dialog")).to_contain_text("This is neither the code")
+        await expect(page.get_by_role("dialog")).to_contain_text("clock is right")
         await look(page, "second-step")
         await give_second_step(page, lost.recovery_codes[0])
-        await says(page, "You have 9 recovery codes left")
+        await says(page, "You signed in with a recovery code", "You have 9 recovery codes left")
+        await look(page, "recovered")
+        await page.get_by_role("link", name="Move to a new phone").click()
+        await says(page, "It is on")
         await look(page, "account-on")
+        await press(page, "Move to a new phone")
+        await expect(page.locator("#app-secret")).to_be_visible()
+        await page.keyboard.press("Escape")
+        await press(page, "Discard it")
+        await says(page, "It is discarded")
+        clock.outlive_codes()
         await press(page, "Move to a new phone")
         await give_second_step(page, lost.recovery_codes[0])
         await expect(page.get_by_role("dialog")).to_contain_text("This recovery code was used already")
@@ -95,6 +115,61 @@ async def test_an_organiser_turns_it_on_loses_her_phone_and_gets_back_in(pages, 
         await confirm(page, "Turn the second step off")
         await give_second_step(page, app.code())
         await says(page, "The second step is off. You can delete")
+
+
+async def test_a_slow_move_asks_for_the_old_app_and_survives_a_lost_answer(pages, clock):
+    async def lose_answer(route):
+        await route.fetch()
+        await route.abort()
+
+    town = pages.town
+    owner, _ = await organiser(town)
+    old = await set_up_app(owner, clock)
+    async with pages.at(ACCOUNT, "phone") as page:
+        await sign_in(page, town, owner.email)
+        await give_second_step(page, old.code())
+        await press(page, "Move to a new phone")
+        await give_second_step(page, old.code())
+        app = App((await page.locator("#app-secret").inner_text()).replace(" ", ""), clock)
+        await page.get_by_label("The six digits").fill(app.code())
+        await page.route("**/pending/recovery-codes", lose_answer, times=1)
+        await confirm(page, "Use this app")
+        await says(page, "No connection")
+        await confirm(page, "Use this app")
+        await says(page, "Keep your old app and codes too")
+        codes = await page.locator(".recovery-codes li").all_inner_texts()
+        clock.outlive_codes()
+        await press(page, "I have kept them")
+        await page.get_by_label("Code from the app on your old phone").fill(old.code())
+        await page.route("**/pending/confirm", lose_answer, times=1)
+        await confirm(page, "Continue")
+        await says(page, "No connection")
+        await press(page, "I have kept them")
+        await sign_in(page, town, owner.email)
+        await give_second_step(page, codes[0])
+        await says(page, "You have 9 recovery codes left")
+
+
+async def test_one_code_resets_the_password_and_signs_in_and_a_role_asks_again(pages, clock):
+    town = pages.town
+    owner = await town.account(password=True)
+    await town.cluster.grant(owner.email, "admin")
+    app = await set_up_app(owner, clock)
+    async with pages.at("/ops/") as page:
+        await sign_in(page, town, owner.email)
+        await press(page, "I forgot my password")
+        await says(page, "We sent another code")
+        await page.get_by_label("Your new password").fill(NEW)
+        await page.locator("#code").fill(await town.postbox.code(owner.email))
+        await page.get_by_label("Your new password").press("Enter")
+        await give_second_step(page, app.code())
+        await expect(page.get_by_role("row", name=owner.email.split("@")[0])).to_be_visible()
+        clock.outlive_codes()
+        await page.reload()
+        await page.get_by_label("Give a role to").fill("newcomer@example.org")
+        await press(page, "Give the role")
+        await give_second_step(page, app.code())
+        await expect(page.get_by_role("row", name="newcomer")).to_be_visible()
 
 
 async def test_she_sets_and_changes_a_password_and_signs_a_lost_laptop_out(pages, monkeypatch):

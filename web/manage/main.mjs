@@ -179,9 +179,17 @@ await turn();
 
 function view() {
   if (!shown) return html`<h1>${t("manage.title")}</h1>${progress({ label: t("manage.loading") })}`;
-  if (!desk.election || !api.user) return html`${shown.view()}${desk.meanwhile()}`;
-  const screen = html`${outdatedNote(desk, turn)}${shown.view()}${desk.meanwhile()}${desk.isUnsaved ? unsavedNote() : nothing}`;
+  if (!desk.election || !api.user) return html`${recoveryNote()}${shown.view()}${desk.meanwhile()}`;
+  const screen = html`${recoveryNote()}${outdatedNote(desk, turn)}${shown.view()}${desk.meanwhile()}${desk.isUnsaved ? unsavedNote() : nothing}`;
   return shown.isAlone ? screen : framed(desk, screen, shown);
+}
+
+/** Whoever signs in with a recovery code has probably lost her phone. The account's screen has its own offer. */
+function recoveryNote() {
+  const count = api.keep.load()?.recoveryCodesLeft;
+  if (count === undefined || location.hash === ACCOUNT) return nothing;
+  const text = html`${t("account.app.left", { count })} <a href=${ACCOUNT}>${t("account.app.replace")}</a>`;
+  return notice({ kind: "warn", title: t("account.recovered"), text });
 }
 
 /** Changes outlive a reload, so there must be a way to drop those that are refused. */

@@ -48,9 +48,9 @@ export async function openPage(options) {
   if (isSingleFile) addEventListener("click", stayInFile);
   addEventListener("input", ({ target }) => target instanceof HTMLElement && target.dataset.limit && page.update());
   addEventListener("submit", stopAtLongText, { capture: true });
-  api.askSecondStep = async (refusal) => {
+  api.askSecondStep = async (refusal, label) => {
     const [{ askSecondStep }] = await Promise.all([import("./second-step.mjs"), page.learn("second-step")]);
-    return askSecondStep(refusal);
+    return askSecondStep(refusal, label);
   };
   meetNodes();
   // After a pause: the page's own module must first have run on, because its view may need what that sets up.

@@ -12,9 +12,10 @@ let lastCode = "";
 /**
  * Returns what is typed, or "" if the reader gives up.
  * @param {import("../lib/client/nodes.mjs").Refused} [refusal] Of the last code.
+ * @param {string} [label] Which code is wanted, where the reader has two apps.
  * @returns {Promise<string>}
  */
-export function askSecondStep(refusal) {
+export function askSecondStep(refusal, label = t("second_step.code")) {
   const dialog = document.createElement("dialog");
   dialog.setAttribute("aria-labelledby", "second-step-title");
   let code = "";
@@ -26,7 +27,7 @@ export function askSecondStep(refusal) {
   };
   const input = field({
     name: "second-step",
-    label: t("second_step.code"),
+    label,
     hint: t("second_step.lost"),
     autocomplete: "one-time-code",
     error: refusal ? explain(refusal).text : "",

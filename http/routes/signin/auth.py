@@ -4,16 +4,19 @@ from typing import Annotated
 
 import msgspec
 from falcon.asgi import Request, Response
+from msgspec import UNSET, UnsetType
 
 from ....mail.address import normal_address
 from ....mail.letter import Language, choose_language
 from ...actions.accounts import Accounts, Asking, User
-from ...plumbing.describe import SECOND_STEP_REFUSALS, route
+from ...plumbing.describe import SECOND_STEP_AGAIN_HEADER, SECOND_STEP_HEADER, SECOND_STEP_REFUSALS, route
 from ...plumbing.fields import AccessToken, DeviceToken, MailedChallenge, SignInElection, TokenLifetime, TokenType
 from ...plumbing.parse import B64, Input, Text, doc, matching
 from ...services import Routes, Services
 from ...signin.codes import Asked
-from ...signin.tokens import login_of
+from ...signin.recent_codes import Proof, Scope
+from ...signin.second_step import codes_left
+from ...signin.tokens import Bearer, login_of
 
 Code = Annotated[str, matching(r"^(\d{6}|\d{12})$", "6 or 12 digits")]
 EXAMPLE = {"email": "ada@example.org", "password": "seven quiet herons wade"}
@@ -92,10 +95,14 @@ class TokenSet(msgspec.Struct, frozen=True, omit_defaults=True):
     user: User
     device: DeviceToken
     voting: Annotated[bool, doc("This login has none of the roles that the user may have.")] = False
+    recovery_codes_left: Annotated[int | UnsetType, doc("Only if this sign-in has used a recovery code.")] = UNSET
 
 
-class Device(msgspec.Struct, frozen=True):
+class Device(msgspec.Struct, frozen=True, omit_defaults=True):
     device: DeviceToken
+    second_step_pass: Annotated[
+        str, doc("If the reset took a code: the next sign-in can send this as `Second-Step`, within five minutes.")
+    ] = ""
 
 
 class JwkSet(msgspec.Struct, frozen=True):
@@ -112,15 +119,38 @@ class AccountRoutes(Routes):
         super().__init__(services)
         self._accounts = Accounts(services)
 
-    def _tokens(self, user: User, refresh_token: str, *, voting: bool, second_step_at: int) -> TokenSet:
+    def _tokens(self, user: User, refresh_token: str, bearer: Bearer) -> TokenSet:
         tokens = self._services.tokens
         device = self._services.devices.issue(self._services.deps.vault.address_tag(user.email))
-        access_token = tokens.issue(user.id, login_of(refresh_token), voting=voting, second_step_at=second_step_at)
-        return TokenSet(access_token, refresh_token, "Bearer", tokens.lifetime_s, user, device, voting)
+        access_token = tokens.issue(
+            user.id,
+            bearer.login,
+            voting=bearer.voting,
+            second_step_at=bearer.second_step_at,
+            asks_again=bearer.asks_again,
+        )
+        return TokenSet(access_token, refresh_token, "Bearer", tokens.lifetime_s, user, device, bearer.voting)
 
-    async def _begin_login(self, user: User, second_step_at: int, *, voting: bool = False) -> TokenSet:
-        token = await self._services.refresh_tokens.issue(user.id, voting=voting, second_step_at=second_step_at)
-        return self._tokens(user, token, voting=voting, second_step_at=second_step_at)
+    async def _begin_login(self, req: Request, user: User, proof: Proof, *, voting: bool = False) -> TokenSet:
+        earlier = req.context.bearer
+        asks_again = req.get_header(SECOND_STEP_AGAIN_HEADER) == "1" or bool(earlier and earlier.asks_again)
+        token = await self._services.refresh_tokens.issue(
+            user.id, voting=voting, second_step_at=proof.second_step_at, asks_again=asks_again
+        )
+        bearer = Bearer(user.id, login_of(token), voting, second_step_at=proof.second_step_at, asks_again=asks_again)
+        await self._services.second_step.note_sign_in(bearer.login, proof)
+        tokens = self._tokens(user, token, bearer)
+        if proof.factor != "recovery":
+            return tokens
+        return msgspec.structs.replace(tokens, recovery_codes_left=codes_left(await self._accounts.account_of(user.id)))
+
+    async def _replace_login(self, req: Request, user: User, second_step_at: int) -> TokenSet:
+        """Begins a login in place of the request's own, whose last code counts for the rest of its time."""
+        tokens = await self._begin_login(req, user, Proof(second_step_at))
+        old = Scope("login", req.context.bearer.login, req.context.second_step_at)
+        new = Scope("login", login_of(tokens.refresh_token), second_step_at)
+        await self._services.second_step.recent_codes.carry_over(old, new)
+        return tokens
 
 
 class Auth(AccountRoutes):
@@ -195,15 +225,15 @@ class Auth(AccountRoutes):
         """Enter the mailed code, and get tokens."""
         client = await self._accounts.take_turn(req)
         asked = Asked(body.challenge, body.code, req.get_header("Idempotency-Key"))
-        user, second_step_at = await self._accounts.enter(req, client, asked, body.password, voting=body.voting)
-        return await self._begin_login(user, second_step_at, voting=body.voting)
+        user, proof = await self._accounts.enter(req, client, asked, body.password, voting=body.voting)
+        return await self._begin_login(req, user, proof, voting=body.voting)
 
     @route("POST /api/auth/refresh", "anyone", "InvalidToken")
     async def refresh(self, body: RefreshBody) -> TokenSet:
         """Trade a refresh token for new tokens."""
         bearer, token = await self._services.refresh_tokens.rotate(body.refresh_token)
         user = await self._accounts.user(bearer.user, voting=bearer.voting)
-        return self._tokens(user, token, voting=bearer.voting, second_step_at=bearer.second_step_at)
+        return self._tokens(user, token, bearer)
 
     @route("POST /api/auth/logout", "anyone")
     async def logout(self, body: RefreshBody) -> None:
@@ -232,7 +262,8 @@ class Auth(AccountRoutes):
         """
         client = await self._accounts.take_turn(req)
         asked = Asked(body.challenge, body.code, req.get_header("Idempotency-Key"))
-        return Device(await self._accounts.reset(req, client, asked, body.password, language_of(req)))
+        device = await self._accounts.reset(req, client, asked, body.password, language_of(req))
+        return Device(device, self._accounts.sign_in_pass(asked) if req.get_header(SECOND_STEP_HEADER) else "")
 
     @route(
         "POST /api/auth/password/change",
@@ -251,7 +282,7 @@ class Auth(AccountRoutes):
         owner = await self._accounts.change_password(
             req, user, body.old_password, body.new_password, body.refresh_token, language_of(req)
         )
-        return await self._begin_login(owner, req.context.second_step_at)
+        return await self._replace_login(req, owner, req.context.second_step_at)
 
     @route("GET /api/auth/me", "user", by_api_key=True)
     async def me(self, req: Request, user: bytes) -> User:

@@ -22,6 +22,7 @@ from ...services import Services
 from ...signin.attempt import Attempt, down, expired, failed
 from ...signin.codes import AGAIN_S
 from ...signin.provider import RETURN_PATH, OpenIdProvider
+from ...signin.recent_codes import Proof
 from .auth import AccountRoutes, TokenSet, language_of
 
 if TYPE_CHECKING:
@@ -122,14 +123,14 @@ class Organisation(AccountRoutes):
         await self._accounts.take_turn(req)
         password = None if asked.voting else body.password
         user = await self._accounts.enter_proven(client, address, password, only_members=only_members)
-        second_step_at = 0 if asked.voting else await self._services.second_step.require(req, user)
+        proof = Proof() if asked.voting else await self._services.second_step.require(req, user)
         if await self._redis.ttl(name) > AGAIN_S:  # Redis 6 has no EXPIRE with LT.
             await self._redis.expire(name, AGAIN_S)
         if asked.allow_code:
             await self._accounts.allow_code(address)
         log.info("provider accepted", extra={"user": user.hex()})
         owner = await self._accounts.user(user, voting=asked.voting)
-        return await self._begin_login(owner, second_step_at, voting=asked.voting)
+        return await self._begin_login(req, owner, proof, voting=asked.voting)
 
     def _ticket(self, body: Returned) -> _Ticket:
         """The sign-in that this is the provider's yes to. Raises Refused."""

@@ -15,6 +15,7 @@ from ....projections.elections import queries
 from ....voting import commands as c
 from ....voting.election.accounts import ROLES
 from ...actions.accounts import User
+from ...actions.role_mail import mail_admins
 from ...plumbing.describe import route
 from ...plumbing.parse import B64, Input, Text, doc, one_of
 from ...plumbing.problems import Refused
@@ -65,7 +66,7 @@ class Roles(AccountRoutes):
         key_per="role",
     )
     async def grant_role_by_address(self, req: Request, body: AddressRole) -> UserRole:
-        """Give a role to whoever has this address, and mail them.
+        """Give a role to whoever has this address, and mail them and the admins.
 
         A new address gets an account, to which its owner signs in with a mailed code.
         """
@@ -81,7 +82,7 @@ class Roles(AccountRoutes):
         key_per="role",
     )
     async def grant_role(self, req: Request, user: bytes, body: RoleBody) -> UserRole:
-        """Give a user a role, and mail them."""
+        """Give a user a role, and mail them and the admins."""
         by = req.context.user
         recorded = await self._record(c.GrantRole(derive_id(req, by, body.role), user, body.role, by), content=user)
         if recorded.new and body.role in WELCOMES and await self._ask(queries.account_by_user, user) is not None:
@@ -92,13 +93,16 @@ class Roles(AccountRoutes):
                 with suppress(RedisError):  # The role is given, and the plain link leads to the usual sign-in.
                     link += f"#welcome={await self._accounts.welcome_secret(address)}"
             self._services.outbox.post(address, kind, choose_language(language), link=link)
+        if recorded.new:
+            await mail_admins(self._services, req, user, given=body.role)
         return UserRole(B64(user), body.role)
 
     @route("DELETE /api/users/{user:b64(16)}/roles/{role}", "admin", "RoleNotHeld MalformedCommand")
     async def withdraw_role(self, req: Request, user: bytes, role: str) -> UserRole:
-        """Take a role away.
+        """Take a role away, and mail the admins.
 
         It takes effect with the next request, because roles are read each time and are not in the token.
         """
         await self._record(c.WithdrawRole(secrets.token_bytes(16), user, role, req.context.user))
+        await mail_admins(self._services, req, user, taken=role)
         return UserRole(B64(user), role)

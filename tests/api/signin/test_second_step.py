@@ -27,7 +27,7 @@ from ballot.replay import terminal
 from ballot.voting import commands as c
 from ballot.voting.election.second_step import SECOND_STEP_KINDS
 from tests.support.api.accounts import NEW, begun, create, organiser, post, script
-from tests.support.api.second_step import PATH, Clock, set_up_app, take_login
+from tests.support.api.second_step import PATH, Clock, address_of, set_up_app, take_login
 from tests.support.mail import text_of
 from tests.support.town import PASSWORD, refusal
 from tests.support.waiting import until
@@ -37,6 +37,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 NEEDS_SECOND_STEP = {
     *("changePassword", "previewOwnErasure", "eraseSelf", "sessions", "endSessions", "endSession", "endOtherSessions"),
     *("accountSecurity", "setUpSecondStep", "enableSecondStep", "renewRecoveryCodes", "disableSecondStep"),
+    *("prepareRecoveryCodes", "confirmRecoveryCodes", "discardSecondStepChange"),
     *("reviewContests", "enrolTrustee", "enrolMixTrustee", "loseTrusteeKey"),
 }
 
@@ -61,12 +62,6 @@ async def enter(town, owner, code):
     """Signs in with the mailbox and this second step. Returns the refusal and its cause, if there is one."""
     told = await post(town, 0, "otp/verify", await begun(town, "code", owner.email), Second_Step=code)
     return " ".join(filter(None, (told.json.get("refusal"), told.json.get("cause"))))
-
-
-def address_of(route, election):
-    path = re.sub(r"\{\w+:b64\(16\)\}", b64(election), route.path)
-    path = re.sub(r"\{\w+:b64\(32\)\}", b64(bytes(32)), path)
-    return re.sub(r"\{\w+:int\}", "1", re.sub(r"\{\w+\}", "admin", path))
 
 
 # -- the ways in
@@ -295,6 +290,8 @@ async def test_the_operator_turns_it_off_which_ends_the_logins_that_passed_it(to
     exposed = (await admin.api.ask("GET", "/api/roles")).json()["without_second_step"]
     assert b64(admin.id) in exposed and b64(owner.id) not in exposed
     assert "has no second step now" in await asyncio.to_thread(disable, owner.email)
+    await until(lambda: bool(town.letters(to=owner.email, kind="second_step_warning")))
+    assert "has turned off" in text_of(town.letters(to=owner.email, kind="second_step_warning")[0])
     await town.all_applied()
     assert await refusal(owner.me()) == "InvalidToken"
     await owner.sign_in()

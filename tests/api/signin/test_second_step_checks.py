@@ -12,6 +12,7 @@ from ballot.http.signin import second_step
 from ballot.http.signin.authenticator import recovery_hash
 from ballot.http.signin.tokens import Bearer
 from ballot.ledger.errors import Unavailable
+from ballot.projections.accounts import people
 from ballot.projections.elections.queries import AccountRow
 from tests.support.services import refuses
 
@@ -33,14 +34,16 @@ class Worker:
         }
         self.use_step = AsyncMock(return_value=1)
         self.redis = AsyncMock(register_script=Mock(return_value=self.use_step))
-        self.services = Mock(ask=self.ask, record=AsyncMock())
+        self.services = Mock(ask=self.ask, record=AsyncMock(), limits=Mock(count=AsyncMock(return_value=1)))
         self.step = second_step.SecondStep(self.services, self.redis)
 
     async def ask(self, question, key, *more):
+        if question is people.addresses_of:
+            return ["ada@example.org"]
         return self.parts.get(key) if question is self.services.private.read else self.account
 
     async def require(self, code):
-        return await self.step.require(request(code), USER)
+        return (await self.step.require(request(code), USER)).second_step_at
 
 
 def request(code=None, *, needs_second_step=True):
@@ -75,13 +78,13 @@ async def test_a_login_for_voting_is_asked_where_it_matters_and_then_not_for_fiv
         await worker.step.admit(req, Bearer(USER, b"login", voting=True), 700)
         return req.context.second_step_at
 
-    worker.redis.exists.return_value = 0
+    worker.redis.get.return_value = None
     assert await passed_step(request(needs_second_step=False)) == 0
     with refuses("SecondStepNeeded"):
         await passed_step(request())
     assert await passed_step(request(APP_CODE)) == 700
     assert [call.kwargs for call in worker.redis.set.await_args_list] == [{"ex": 300}]
-    worker.redis.exists.return_value = 1
+    worker.redis.get.return_value = b"app"
     assert await passed_step(request()) == 700
 
 

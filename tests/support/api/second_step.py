@@ -1,8 +1,12 @@
 """An authenticator app for tests."""
 
+import re
+
 import pyotp
 
 from ballot.http.signin.authenticator import STEP_S
+from ballot.http.signin.recent_codes import RecentCodes
+from ballot.ledger.format.base64url import b64
 
 PATH = "/api/auth/second-step"
 
@@ -14,6 +18,13 @@ class Clock:
         self.now = 1_800_000_000
         for module in ("ballot.http.signin.second_step", "ballot.http.routes.second_step"):
             monkeypatch.setattr(f"{module}.time", lambda: self.now)
+        self._period = 0
+        name = RecentCodes._name
+        monkeypatch.setattr(RecentCodes, "_name", lambda codes, scope: f"{name(codes, scope)}:{self._period}")
+
+    def outlive_codes(self):
+        """Lets the five minutes of every code so far end. Redis keeps its own time, so they get other names."""
+        self._period += 1
 
     def next_code(self, secret):
         self.now += STEP_S
@@ -48,3 +59,9 @@ async def set_up_app(account, clock=None):
     take_login(account, answer["login"])
     app.recovery_codes = answer["recovery_codes"]
     return app
+
+
+def address_of(route, election):
+    path = re.sub(r"\{\w+:b64\(16\)\}", b64(election), route.path)
+    path = re.sub(r"\{\w+:b64\(32\)\}", b64(bytes(32)), path)
+    return re.sub(r"\{\w+:int\}", "1", re.sub(r"\{\w+\}", "admin", path))

@@ -6,10 +6,10 @@ import { alone } from "./store.mjs";
 /**
  * @typedef {{id: string, email: string, roles: string[]}} User
  * @typedef {{election: string, sharesMailbox?: boolean, isTrustees?: boolean}} PersonalLink
- * @typedef {{access: string, refresh: string, user: User, until: number, voting?: boolean, code?: string, link?: PersonalLink}} Login
+ * @typedef {{access: string, refresh: string, user: User, until: number, voting?: boolean, code?: string, link?: PersonalLink, recoveryCodesLeft?: number}} Login
  *   `until`: when `access` ends, in ms. `voting`: it has none of the roles that its user may have. `code`: the voting code
  *   that signed in, and does so again in the place of a `refresh` token. `link`: a personal link signed in, and
- *   `refresh` is its secret.
+ *   `refresh` is its secret. `recoveryCodesLeft`: it has just begun with a recovery code.
  * @typedef {(path: string, body?: unknown) => Promise<any>} Send A request with JSON in and out.
  */
 
@@ -33,6 +33,10 @@ export class Account {
   #index = 0;
   /** @type {string | undefined} */
   #codeKey;
+  /** What the last reset gave in return for its second step. */
+  #secondStepPass = "";
+  /** Whether logins that begin here need their second step again for lasting changes. */
+  secondStepAgain = false;
   /** Whom the mail with the last code is from. */
   sender = "";
   /** Whether this network has asked for so many codes that they go only to people on a roll or with a role. */
@@ -48,7 +52,7 @@ export class Account {
   /**
    * Gives a code from the account's authenticator app, or a recovery code, when a request needs one. After a wrong one,
    * it is called with the refusal. An empty answer, or the same again, gives up.
-   * @type {(error?: Refused) => Promise<string> | string}
+   * @type {(error?: Refused, label?: string) => Promise<string> | string}
    */
   askSecondStep = () => "";
 
@@ -152,7 +156,8 @@ export class Account {
 
   /** Sets a new password, and ends every login. Throws Refused (WrongCode, CodeExpired, WeakPassword). */
   async resetPassword(challenge, code, password) {
-    await this.#inTurn("/api/auth/password/reset", { challenge, code, password });
+    const answer = await this.#inTurn("/api/auth/password/reset", { challenge, code, password });
+    this.#secondStepPass = answer.second_step_pass ?? "";
   }
 
   async #challenge(path, body) {
@@ -162,14 +167,17 @@ export class Account {
   }
 
   async #enter(proof) {
-    return this.#signedIn(await this.#inTurn("/api/auth/otp/verify", proof));
+    const headers = this.#secondStepPass ? { "Second-Step": this.#secondStepPass } : {};
+    const tokens = await this.#inTurn("/api/auth/otp/verify", proof, headers);
+    this.#secondStepPass = "";
+    return this.#signedIn(tokens);
   }
 
   /** A code works once. With the same key it may be sent again when the answer was lost, but by nobody else. */
-  async #inTurn(path, body) {
+  async #inTurn(path, body, more = {}) {
     this.#codeKey ??= crypto.randomUUID();
     const headers = body.code ? { "Idempotency-Key": `${body.challenge}.${this.#codeKey}` } : {};
-    return (await this.ask("POST", path, body, headers)).json();
+    return (await this.ask("POST", path, body, { ...headers, ...more })).json();
   }
 
   /** On a newcomer's own cluster: becomes its first organiser by the link printed there. Throws Refused (LinkUsed). */
@@ -255,6 +263,7 @@ export class Account {
     if (method === "POST" || method === "PATCH") headers["Idempotency-Key"] ??= crypto.randomUUID();
     const token = path.startsWith("/api/auth/otp") ? "" : await this.accessToken();
     if (token) headers.Authorization = `Bearer ${token}`;
+    if (this.secondStepAgain && method !== "GET") headers["Second-Step-Again"] = "1";
     const { language } = this.occasion();
     if (language) headers["Accept-Language"] = language;
     if (this.#index) headers["Ledger-Index"] = String(this.#index);
@@ -320,9 +329,10 @@ export class Account {
     this.keep.save({ access, refresh: secret, user, until, voting: true, link });
   }
 
-  #signedIn({ access_token: access, refresh_token: refresh, expires_in: seconds, user, voting }) {
+  #signedIn({ access_token: access, refresh_token: refresh, expires_in: seconds, user, voting, ...more }) {
     this.hasLinkEnded = false;
-    this.keep.save({ access, refresh, user, voting, until: Date.now() + 1000 * seconds - EARLY_MS });
+    const until = Date.now() + 1000 * seconds - EARLY_MS;
+    this.keep.save({ access, refresh, user, voting, until, recoveryCodesLeft: more.recovery_codes_left });
     return user;
   }
 }

@@ -19,7 +19,13 @@ import { staySignedIn } from "./staying.mjs";
 
 export class Screen extends Component {
   /** @type {Schemas["AccountSecurity"]} */
-  security = { has_password: false, has_second_step: false, recovery_codes_left: 0, is_login_fresh: false };
+  security = {
+    has_password: false,
+    has_second_step: false,
+    recovery_codes_left: 0,
+    is_login_fresh: false,
+    pending: null,
+  };
   /** @type {Schemas["SessionView"][]} */
   otherLogins = [];
   /** @type {Schemas["ApiKeyView"][]} Those that have not expired. */

@@ -1,5 +1,6 @@
 // @ts-check
 // Turns the account's second step on and off, moves it to another app, and shows new recovery codes.
+// A new app and new codes wait at the server until she has kept the codes, so a reload or a lost answer changes nothing.
 
 import { api } from "../../ui/api.mjs";
 import { button, field, notice } from "../../ui/components.mjs";
@@ -17,7 +18,6 @@ import { Stopped } from "../parts/prompt.mjs";
 
 const SECTION = "second-step";
 const PATH = "/api/auth/second-step";
-/** After a lost phone, one code signs in and another moves to a new one. */
 const FEW_CODES = 3;
 
 export class SecondStepSection {
@@ -26,8 +26,8 @@ export class SecondStepSection {
   /** @type {Schemas["AppSetup"]} */
   #setup = { secret: "", uri: "" };
   #firstCode = "";
-  /** @type {string[]} They are shown until the reader has kept them, or leaves the screen. */
-  #recoveryCodes = [];
+  /** @type {Schemas["UnconfirmedCodes"] | null} */
+  #newCodes = null;
 
   /** @param {import("./screen.mjs").Screen} screen */
   constructor(screen) {
@@ -39,6 +39,7 @@ export class SecondStepSection {
     return html`<section>
       <h2>${t("account.app")}</h2>
       ${this.#screen.outcomeIn(SECTION)} ${this.#screen.security.has_second_step ? this.#whileOn() : this.#whileOff()}
+      ${this.#screen.security.pending ? this.#whilePending() : nothing}
       ${this.#dialog.view(t("account.app.setup"), () => this.#setupForm())}
     </section>`;
   }
@@ -46,19 +47,51 @@ export class SecondStepSection {
   #whileOff() {
     const onClick = () => this.#screen.whenFresh(() => this.#beginSetup());
     return html`<p class="soft">${t("account.app.off")}</p>
-      <div class="actions">${button(t("account.app.enable"), { kind: "main", onClick })}</div>`;
+      ${this.#actions(button(t("account.app.enable"), { kind: "main", onClick }))}`;
   }
 
   #whileOn() {
     const count = this.#screen.security.recovery_codes_left;
     const codesLeft = t("account.app.left", { count });
+    const actions = html`${button(t("account.app.replace"), { onClick: () => this.#beginSetup() })}
+      ${linkButton(t("account.app.renew"), () => this.#confirm("account.app.renew", () => this.#fetchCodes()))}
+      ${linkButton(t("account.app.disable"), () => this.#confirm("account.app.disable", () => this.#disable()))}`;
     return html`<p class="soft">${t("account.app.on")} ${count > FEW_CODES ? codesLeft : nothing}</p>
-      ${count > FEW_CODES ? nothing : notice({ kind: "warn", text: codesLeft })}
-      <div class="actions">
-        ${button(t("account.app.replace"), { onClick: () => this.#beginSetup() })}
-        ${linkButton(t("account.app.renew"), () => this.#confirm("account.app.renew", () => this.#renew()))}
-        ${linkButton(t("account.app.disable"), () => this.#confirm("account.app.disable", () => this.#disable()))}
-      </div>`;
+      ${count > FEW_CODES ? nothing : notice({ kind: "warn", text: codesLeft })} ${this.#actions(actions)}`;
+  }
+
+  /** Offers no other change while one is unfinished. @param {unknown} buttons */
+  #actions(buttons) {
+    return this.#screen.security.pending ? nothing : html`<div class="actions">${buttons}</div>`;
+  }
+
+  #whilePending() {
+    const { desk, security } = this.#screen;
+    const onClick = () => desk.try(() => this.#resume());
+    return html`${notice({ kind: "warn", text: t(security.pending === "app" ? "account.pending.app" : "account.pending.codes") })}
+      <div class="actions">${button(t("account.pending.resume"), { kind: "main", onClick })} ${this.#discardButton()}</div>`;
+  }
+
+  /** Whoever has used her last recovery code may be unable to begin again. */
+  #discardButton() {
+    const { desk, security } = this.#screen;
+    if (security.has_second_step && !security.recovery_codes_left) return nothing;
+    return linkButton(t("account.pending.discard"), () => desk.try(() => this.#discard()));
+  }
+
+  /** Asks first whether the change still waits, so that a stale tab does not begin another in its name. */
+  async #resume() {
+    await this.#screen.load();
+    const { pending } = this.#screen.security;
+    if (!pending) throw new Stopped(t("account.codes.outdated"));
+    await (pending === "app" ? this.#showSetup() : this.#fetchCodes());
+  }
+
+  async #discard() {
+    const { pending } = await api.get("/api/auth/security");
+    await api.ask("DELETE", `${PATH}/pending`);
+    await this.#leaveCodes(pending ? t("account.pending.discarded") : "");
+    if (!pending) throw new Stopped(t("account.codes.outdated"));
   }
 
   /** @param {string} key The message with the step's name. @param {() => Promise<void>} work */
@@ -68,14 +101,16 @@ export class SecondStepSection {
     return confirmStep(desk, { yes: t(key), no: t("account.not_now"), text: t(`${key}.text`), onYes });
   }
 
-  async #beginSetup() {
-    const isBegun = await this.#screen.desk.try(async () => {
-      await api.accessToken(); // A renewal would replace the refresh token.
-      this.#setup = await api.post(`${PATH}/setup`, { refresh_token: api.refreshToken });
-      this.#firstCode = "";
-      await this.#screen.load(); // A recovery code may have been used.
-    });
-    if (isBegun) this.#dialog.open();
+  #beginSetup() {
+    return this.#screen.desk.try(() => this.#showSetup());
+  }
+
+  async #showSetup() {
+    await api.accessToken(); // A renewal would replace the refresh token.
+    this.#setup = await api.post(`${PATH}/setup`, { refresh_token: api.refreshToken });
+    this.#firstCode = "";
+    await this.#screen.finish("", ""); // A recovery code may have been used.
+    this.#dialog.open();
   }
 
   #setupForm() {
@@ -90,7 +125,7 @@ export class SecondStepSection {
       error: desk.errorAt("first-code"),
       onInput: (value) => (this.#firstCode = value),
     });
-    return html`<form class="app-setup" novalidate @submit=${submitting(() => desk.try(() => this.#enable()))}>
+    return html`<form class="app-setup" novalidate @submit=${submitting(() => desk.try(() => this.#testApp()))}>
       <p>${t("account.app.scan")}</p>
       ${qrCode(uri, t("account.app.qr"))}
       <p><a href=${uri}>${t("account.app.open")}</a></p>
@@ -101,17 +136,42 @@ export class SecondStepSection {
     </form>`;
   }
 
-  async #enable() {
-    const answer = await api.post(PATH, { code: plainDigits(this.#firstCode) }).catch((error) => {
-      if (error.refusal === "WrongCode") throw new Stopped(t("account.app.wrong"), "first-code");
+  async #testApp() {
+    const code = plainDigits(this.#firstCode).trim();
+    const wrongCode = new Stopped(t("account.app.wrong"), "first-code");
+    if (!code) throw wrongCode;
+    await withOldApp(() => this.#fetchCodes(code)).catch((error) => {
+      if (error.refusal === "WrongCode") throw wrongCode;
       throw error.refusal === "CodeExpired" ? new Stopped(t("account.app.expired")) : error;
     });
-    this.#dialog.close();
-    await this.#showCodes(answer);
   }
 
-  async #renew() {
-    await this.#showCodes(await api.post(`${PATH}/recovery-codes`));
+  /** @param {string} [code] The first code of a new app. */
+  async #fetchCodes(code = "") {
+    this.#newCodes = await api.post(`${PATH}/pending/recovery-codes`, { code });
+    this.#dialog.close();
+    this.#screen.desk.page.turn();
+    await this.#screen.finish("", "");
+  }
+
+  /** @param {Schemas["UnconfirmedCodes"]} codes */
+  async #confirmCodes({ id, with_new_app: hasNewApp }) {
+    const confirm = () => api.post(`${PATH}/pending/confirm`, { id });
+    try {
+      this.#screen.takeLogin(await (hasNewApp ? withOldApp(confirm) : confirm()));
+    } catch (error) {
+      if (/** @type {{refusal?: string}} */ (error).refusal !== "CodeExpired") throw error;
+      await this.#leaveCodes("");
+      throw new Stopped(t("account.codes.outdated"));
+    }
+    await this.#leaveCodes(t("account.codes.confirmed"));
+  }
+
+  /** @param {string} outcome */
+  async #leaveCodes(outcome) {
+    await this.#screen.finish(outcome && SECTION, outcome);
+    this.#newCodes = null;
+    this.#screen.desk.page.turn();
   }
 
   async #disable() {
@@ -119,29 +179,36 @@ export class SecondStepSection {
     await this.#screen.finish(SECTION, t("account.app.disabled"));
   }
 
-  /** @param {Schemas["RecoveryCodes"]} answer */
-  async #showCodes({ recovery_codes: codes, login }) {
-    this.#screen.takeLogin(login);
-    this.#recoveryCodes = codes;
-    this.#screen.desk.page.turn();
-    await this.#screen.finish("", "");
-  }
-
   /** Draws the new recovery codes, which take the whole screen. Returns null if there are none to show. */
   recoveryCodes() {
-    if (!this.#recoveryCodes.length) return null;
-    const { page } = this.#screen.desk;
+    const newCodes = this.#newCodes;
+    if (!newCodes) return null;
+    const { desk, security } = this.#screen;
+    const codes = newCodes.recovery_codes;
     const heading = t("account.codes.file", { email: api.user?.email ?? "", site: location.host });
-    const save = () =>
-      saveFile("recovery-codes.txt", [heading, "", ...this.#recoveryCodes, ""].join("\n"), "text/plain");
-    const done = () => {
-      this.#recoveryCodes = [];
-      page.turn();
-    };
+    const save = () => saveFile("recovery-codes.txt", [heading, "", ...codes, ""].join("\n"), "text/plain");
+    const replacement = newCodes.with_new_app ? "account.codes.move" : "account.codes.renewal";
     return html`<h1>${t("account.codes")}</h1>
       <p class="lead">${t("account.codes.text")}</p>
-      <ul class="card recovery-codes" translate="no">${this.#recoveryCodes.map((code) => html`<li><code>${code}</code></li>`)}</ul>
+      <ul class="card recovery-codes" translate="no">${codes.map((code) => html`<li><code>${code}</code></li>`)}</ul>
+      ${notice({ text: t(security.has_second_step ? replacement : "account.codes.first") })}
       <div class="actions">${button(t("account.codes.save"), { kind: "main", onClick: save })}
-        ${button(t("account.codes.done"), { onClick: done })}</div>`;
+        ${button(t("account.codes.done"), { onClick: () => desk.try(() => this.#confirmCodes(newCodes)) })}
+        ${this.#discardButton()}</div>
+      ${desk.problems()}`;
+  }
+}
+
+/**
+ * Sends a request during a move. If it needs a code, the question says that the old app is meant.
+ * @template T @param {() => Promise<T>} request
+ */
+async function withOldApp(request) {
+  const { askSecondStep } = api;
+  api.askSecondStep = (refusal) => askSecondStep(refusal, t("account.app.old_code"));
+  try {
+    return await request();
+  } finally {
+    api.askSecondStep = askSecondStep;
   }
 }
