@@ -41,7 +41,7 @@ from ..voting.leader.leading_rounds import PENDING
 from ..voting.life_cycle import SCHEDULED
 from .deps import Deps
 from .plumbing.database import Database, SharedQueries
-from .plumbing.idempotency import KeyedRequest, keyed_request
+from .plumbing.idempotency import KeyedRequest, ListContent, keyed_request, newest_first
 from .plumbing.idempotency import derive_id as derive_id
 from .plumbing.limits import Bucket, Gate, Guesses, Limits, Listeners, Turns
 from .plumbing.lock import Mutex
@@ -185,7 +185,7 @@ class Services:
         return NO_HEAD if row is None or row.eid is None else letterhead(decode_draft(row.draft or b""))
 
     async def record(
-        self, command: Command, *, receipt: bool = False, tables: bool = True, content: bytes | None = None
+        self, command: Command, *, receipt: bool = False, tables: bool = True, content: bytes | ListContent | None = None
     ) -> Answer:
         """Records a command. Raises Unavailable, and Refused with the name from `voting`.
 
@@ -197,7 +197,10 @@ class Services:
         submit = partial(self._submit, receipt=receipt, tables=tables and not receipt)
         request = keyed_request.get()
         if request and (wrapper := request.wrap(command, encoded, content)):
-            answer = await submit(encode_command(wrapper))
+            for form in newest_first(wrapper):
+                answer = await submit(encode_command(form))
+                if answer.refusal != UPGRADE_NEEDED:
+                    break
             if answer.refusal == UPGRADE_NEEDED:
                 answer = await submit(encoded)
             elif not answer.refusal:
@@ -231,7 +234,7 @@ class Services:
         request = keyed_request.get()
         if request is None or not request.has_fingerprint:
             return None
-        return await self.ask(is_same_request, self.private, request.key, request.content)
+        return await self.ask(is_same_request, self.private, request.with_body())
 
 
 @dataclass(frozen=True, eq=False)

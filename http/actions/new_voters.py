@@ -1,7 +1,7 @@
 """Makes a voter for the ledger of a member, and checks weights and groups before anybody is added."""
 
 import secrets
-from collections.abc import Callable, Iterable, Set
+from collections.abc import Callable, Iterable, Sequence, Set
 
 from msgspec.structs import replace
 
@@ -18,7 +18,7 @@ from ...voting.franchise import MAX_WEIGHT_CLASSES, Franchise, why_not_addable
 from ...voting.identity import folded
 from ...voting.life_cycle import RUNNING
 from ...voting.merging import class_for
-from ..plumbing.idempotency import content_of
+from ..plumbing.idempotency import ListContent, content_of
 from ..plumbing.problems import Refused
 from ..services import Services
 from .amending import under_current_draft
@@ -75,17 +75,23 @@ def refuse_names(draft: ElectionDraft, what: str) -> None:
         raise Refused("NoNames", f"with the way code, no number, name or address may be on a server: {what}")
 
 
-def content_without_names(members: Iterable[RollMember], *more: object) -> bytes:
-    """Returns the members' content for `Services.record`. The leader compares who they are by their ids."""
+def content_without_names(members: Iterable[RollMember], *more: int | Sequence[object]) -> ListContent:
+    """Returns the members' content, still without `voter_terms`. The leader compares who they are by their ids."""
     rows = [(str(member.weight), member.group, member.id, member.key, member.distinct) for member in members]
-    return content_of(rows, *more)
+    unordered = [part if isinstance(part, int) else sorted(map(content_of, part)) for part in (rows, *more)]
+    return ListContent(content_of(rows, *more), content_of(*unordered))
+
+
+def terms_of(new: c.NewVoter, *, distinct: bool, chosen_id: bytes = b"") -> bytes:
+    """Hashes what a request says of a new voter. The spelling of the group is left out, as it depends on the roll."""
+    return content_of(str(new.weight), folded(new.group), new.key, distinct, chosen_id)
 
 
 async def record_voters(
     services: Services,
     row: queries.ElectionRow,
     command: c.AddVoters | c.EditRoll,
-    content: bytes,
+    content: ListContent,
     *,
     tables: bool = True,
 ) -> Answer:

@@ -27,6 +27,7 @@ from ...voting.election.roll_edits import MAX_EDITS
 from ...voting.franchise import Franchise
 from ...voting.life_cycle import RUNNING
 from ...voting.weight import Weight, joined
+from ..plumbing.idempotency import ListContent, content_of
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election
@@ -39,6 +40,7 @@ from .new_voters import (
     new_voter,
     record_voters,
     refuse_names,
+    terms_of,
 )
 from .voting_codes import check_keys
 
@@ -86,12 +88,23 @@ def with_fields(member: RollMember, fields: Mapping[str, Any]) -> RollMember:
     return changed
 
 
-def _content(changes: Sequence[RowChange], additions: Sequence[RollMember]) -> bytes:
+def _content(changes: Sequence[RowChange], additions: Sequence[RollMember]) -> ListContent:
     nameless = [
         (voter, fields and {name: str(fields[name]) for name in fields.keys() & {"weight", "group"}})
         for voter, fields, _ in changes
     ]
     return content_without_names(additions, nameless)
+
+
+def _with_terms(content: ListContent, edits: Sequence[c.VoterEdit]) -> ListContent:
+    return content._replace(voter_terms=[_terms(edit, edit.new) for edit in edits if edit.new])
+
+
+def _terms(edit: c.VoterEdit, new: c.NewVoter) -> bytes:
+    """Hashes an addition. Of a correction it hashes only whom it replaces, since the rest may come from the roll."""
+    if edit.old:
+        return content_of(edit.old)
+    return terms_of(new, distinct=edit.distinct, chosen_id=b"" if new.tag else new.voter)
 
 
 class RollEditor:
@@ -144,11 +157,11 @@ class RollEditor:
             command = c.EditRoll(
                 from_list(name) if is_list else name, self._election, self._user, edits, eid, expected, order
             )
-            newest = await self._record(command, content, is_last=number == len(parts) - 1)
+            newest = await self._record(command, _with_terms(content, edits), is_last=number == len(parts) - 1)
             await self._invite([edit.new.voter for edit in edits if edit.new and edit.new.tag in plan.new_addresses])
         return newest or 0
 
-    async def _record(self, command: c.EditRoll, content: bytes, *, is_last: bool) -> int:
+    async def _record(self, command: c.EditRoll, content: ListContent, *, is_last: bool) -> int:
         """Records one part, and returns the roll's version afterwards."""
         # The last entry of additions always changes the roll, so the next part need not wait for the tables.
         only_adds = not is_last and all(edit.old is None for edit in command.edits)

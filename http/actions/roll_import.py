@@ -23,6 +23,7 @@ from ...voting.counting.conditions import groups_named
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.roll import MOST_MEMBERS, MOST_VOTERS
 from ...voting.orders import MOST_ORDERED
+from ..plumbing.idempotency import ListContent
 from ..plumbing.parse import JSON, charset, doc, encode, media_type, read_body
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -155,7 +156,7 @@ class RollImporter:
             return await asyncio.to_thread(in_child, read)
 
     async def _add(
-        self, user: bytes, row: queries.ElectionRow, command: bytes | None, members: list[RollMember], content: bytes
+        self, user: bytes, row: queries.ElectionRow, command: bytes | None, members: list[RollMember], content: ListContent
     ) -> list[RefusedLine]:
         return await RollUpload(self._services, row, user).add(command, await self._lines(user, row, members), content)
 

@@ -17,9 +17,10 @@ from ...projections.roll.rolls import KnownVoter
 from ...voting import commands as c
 from ...voting.election.addresses import NOBODY
 from ...voting.identity import are_different
+from ..plumbing.idempotency import ListContent
 from ..plumbing.problems import Refused
 from ..services import Services
-from .new_voters import FOREIGN_ID, WAS_ANOTHER, content_without_names, record_voters
+from .new_voters import FOREIGN_ID, WAS_ANOTHER, content_without_names, record_voters, terms_of
 
 Line = tuple[RollMember, c.NewVoter]
 
@@ -42,7 +43,7 @@ class RollUpload:
     def __init__(self, services: Services, row: queries.ElectionRow, user: bytes) -> None:
         self._services, self._row, self._election, self._user = services, row, row.election, user
 
-    async def add(self, command: bytes | None, lines: Sequence[Line], content: bytes) -> list[RefusedLine]:
+    async def add(self, command: bytes | None, lines: Sequence[Line], content: ListContent) -> list[RefusedLine]:
         """Returns the lines that were left out. Without a `command` it only looks.
 
         The same command again adds nothing, so a repeated request continues where it stopped.
@@ -53,7 +54,7 @@ class RollUpload:
         if command is not None and lines:
             voters = [new for _, new in lines]
             addition = c.AddVoters(command, self._election, self._user, voters, distinct=_distinct(lines))
-            recorded = await record_voters(self._services, self._row, addition, content)
+            recorded = await record_voters(self._services, self._row, addition, _with_terms(content, lines))
             if len(decode_map(recorded.public)["voters"]) == len(lines):
                 return left_out
             added_at = recorded.index
@@ -78,7 +79,8 @@ class RollUpload:
             line = next(member.line for member, _ in lines if member.id in foreign)
             raise Refused("AlreadyOnRoll", f"voter {line}: {FOREIGN_ID}")
         voters, standings = [new for _, new in lines], await self._standings(lines)
-        record = partial(self._services.record, content=content_without_names(member for member, _ in lines))
+        content = content_without_names(member for member, _ in lines)
+        record = partial(self._services.record, content=_with_terms(content, lines))
         try:
             if len(lines) == 1 and (own := standings[0].own) and own.voter == voters[0].voter:
                 edits, eid = [c.VoterEdit(None, voters[0], distinct=lines[0][0].distinct)], self._row.eid or b""
@@ -136,6 +138,11 @@ class RollUpload:
                     refused = _alike(member, f"line {earlier.line}", has_voted=False)
             standings.append(Standing(own, refused))
         return standings
+
+
+def _with_terms(content: ListContent, lines: Sequence[Line]) -> ListContent:
+    terms = [terms_of(new, distinct=member.distinct, chosen_id=member.id) for member, new in lines]
+    return content._replace(voter_terms=terms)
 
 
 def _distinct(lines: Sequence[Line]) -> list[bytes] | None:

@@ -2,14 +2,16 @@
 
 import json
 import secrets
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cached_property
 from hashlib import sha256
+from typing import NamedTuple
 
 import msgspec
 from falcon.asgi import Request
+from msgspec.structs import replace
 
 from ...ledger.format.entry import SALT_BYTES
 from ...ledger.format.frame import frame
@@ -19,6 +21,17 @@ from ...voting.election.idempotency import WithIdempotencyKey
 from .describe import RENEWED_FIELDS, Body, Operation
 
 HEADER = "Idempotency-Key"
+
+
+class ListContent(NamedTuple):
+    """The content of a command that lists voters, in a form in which their order does not count.
+
+    `as_spelt` follows the request's order, and `meaning` does not. `voter_terms` follow the command's voters.
+    """
+
+    as_spelt: bytes
+    meaning: bytes
+    voter_terms: Sequence[bytes] = ()
 
 
 def _without_defaults(fields: dict[str, object], body: Body) -> dict[str, object]:
@@ -56,24 +69,34 @@ class KeyedRequest:
         fields = [{name: value for name, value in part.items() if name not in RENEWED_FIELDS} for part in parts]
         return self._content_tag(self.key, json.dumps(fields, sort_keys=True).encode())
 
-    def wrap(self, command: c.Command, encoded: bytes, content: bytes | None) -> WithIdempotencyKey | None:
+    def wrap(
+        self, command: c.Command, encoded: bytes, content: bytes | ListContent | None
+    ) -> WithIdempotencyKey | None:
         """Returns the command with what the leader compares, if anything. `content` is as in `Services.record`."""
-        if content is not None:
-            key = self._key_tag(c.natural_key(command) or b"")
-            content_tag = self._content_tag(key, content)
-        elif self.has_fingerprint and not self.is_bound:
-            key = self.key
-            content_tag = self.content
-        else:
-            return None
-        omits_voters = content is not None and isinstance(command, c.AddVoters | c.EditRoll)
-        return WithIdempotencyKey(key, content_tag, secrets.token_bytes(SALT_BYTES), omits_voters, encoded)
+        if content is None:
+            return self.with_body(encoded) if self.has_fingerprint and not self.is_bound else None
+        key = self._key_tag(c.natural_key(command) or b"")
+        salt = secrets.token_bytes(SALT_BYTES)
+        if isinstance(content, bytes):
+            return WithIdempotencyKey(key, self._content_tag(key, content), salt, False, encoded)
+        as_spelt = self._content_tag(key, content.as_spelt)
+        meaning = self._content_tag(key, content.meaning)
+        return WithIdempotencyKey(key, as_spelt, salt, True, encoded, meaning, list(content.voter_terms))
+
+    def with_body(self, encoded: bytes = b"") -> WithIdempotencyKey:
+        """Returns the command with the request's query and body as what is compared."""
+        return WithIdempotencyKey(self.key, self.content, secrets.token_bytes(SALT_BYTES), False, encoded)
 
     def _key_tag(self, command_id: bytes) -> bytes:
         return self._vault.request_tag(frame("request-key", command_id))
 
     def _content_tag(self, key: bytes, content: bytes) -> bytes:
         return self._vault.request_tag(frame("request-content", key, content))
+
+
+def newest_first(wrapper: WithIdempotencyKey) -> list[WithIdempotencyKey]:
+    """Returns the wrapper, and after it the form that a cluster with older nodes needs, if that differs."""
+    return [wrapper] if wrapper.meaning is None else [wrapper, replace(wrapper, meaning=None, voter_terms=None)]
 
 
 keyed_request: ContextVar[KeyedRequest | None] = ContextVar("keyed_request", default=None)

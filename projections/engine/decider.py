@@ -119,7 +119,7 @@ class CommandDecider:
             places.append(t.IdempotencyKey.place(wrapper.key))
             private = PrivateReader(self._vault, skips_lost=True)
             edit = nameless_edit(wrapper, command)
-            prepared.is_same_request = await is_same_request(reader, private, wrapper.key, wrapper.content, edit)
+            prepared.is_same_request = await is_same_request(reader, private, wrapper, edit)
         if isinstance(command, c.AddVoters | c.EditRoll):
             await self.view.load(lane, voting_rows(command.election))
             has_begun = has_voting_begun(self.view, command.election)

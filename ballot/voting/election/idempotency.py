@@ -4,11 +4,14 @@ One entry of the request gets the field `idempotency`: the key's tag, then the r
 `Event` and no rule reads it, so auditors of every release skip it, whatever it contains.
 """
 
+from typing import Annotated
+
 from msgspec.structs import replace
 
 from ...ledger.format.entry import Entry, decode_map, encode_map
 from .. import tables as t
 from ..state import Change, put
+from ..versions import Since
 from .book import Happening
 from .messages import Command, Hash, Id
 
@@ -21,6 +24,8 @@ class WithIdempotencyKey(Command, frozen=True):
     """Wraps an encoded command. `key` and `content` are HMACs under the data key, and `salt` is random.
 
     `omits_voters`: the content leaves out who the command's voters are, so the leader adds their ids.
+    `meaning`: like `content`, but the same for every spelling of the request. `content` is still compared, because keys
+    were bound to it before version 10. `voter_terms`: a hash of what the request says of each of the command's voters.
     """
 
     key: Id
@@ -28,6 +33,8 @@ class WithIdempotencyKey(Command, frozen=True):
     salt: Hash
     omits_voters: bool
     request: bytes
+    meaning: Annotated[Id | None, Since(10)] = None
+    voter_terms: Annotated[list[Hash] | None, Since(10)] = None
 
     since = 9
 

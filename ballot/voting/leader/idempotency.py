@@ -30,6 +30,16 @@ def fingerprint(content: bytes, salt: bytes, voters: Sequence[bytes] = ()) -> by
     return hmac.digest(salt, frame("request-fingerprint", content, *voters), "sha256")[:TAG_BYTES]
 
 
+def fingerprints(wrapper: WithIdempotencyKey, salt: bytes, voters: Sequence[bytes] = ()) -> list[bytes]:
+    """Returns the fingerprints by which the request is recognised. A new key is bound to the first."""
+    as_spelt = fingerprint(wrapper.content, salt, voters)
+    if wrapper.meaning is None:
+        return [as_spelt]
+    # They are sorted by id, since an order that follows from their names could confirm those.
+    with_terms = sorted(voter + terms for voter, terms in zip(voters, wrapper.voter_terms or (), strict=False))
+    return [fingerprint(wrapper.meaning, salt, with_terms), as_spelt]
+
+
 def nameless_edit(wrapper: WithIdempotencyKey, command: c.Command) -> c.AddVoters | c.EditRoll | None:
     """Returns the command if its fingerprint takes its voters' ids."""
     return command if wrapper.omits_voters and isinstance(command, c.AddVoters | c.EditRoll) else None
@@ -62,7 +72,7 @@ def _bind(view: View, wrapper: WithIdempotencyKey, command: c.Command, events: l
         place = private_places[0]
         salt = events[place].salt or wrapper.salt
         events[place] = replace(events[place], salt=salt)
-    events[place] = with_fingerprint(events[place], wrapper.key, fingerprint(wrapper.content, salt, voters))
+    events[place] = with_fingerprint(events[place], wrapper.key, fingerprints(wrapper, salt, voters)[0])
     return events
 
 

@@ -1,6 +1,8 @@
 """What counts as the same request under an Idempotency-Key, and what the log keeps of it."""
 
 import asyncio
+import secrets
+from itertools import permutations
 from unittest.mock import patch
 
 import pytest
@@ -60,6 +62,63 @@ async def test_a_retry_may_spell_out_a_default(town):
     draft = await script.done("draftElection", body)
     assert (await script.done("draftElection", body | {"description": ""}))["id"] == draft["id"]
     assert refusal_of(await script.send("draftElection", body | {"description": "Late"})) == REUSED
+
+
+def members():
+    return [{"email": address(), "weight": weight, "group": group} for weight, group in ((1, "N"), (2, "N"), (2, "S"))]
+
+
+def swapped(rows, field):
+    """Returns the rows with this field exchanged between the first and the last."""
+    return [rows[0] | {field: rows[-1][field]}, *rows[1:-1], rows[-1] | {field: rows[0][field]}]
+
+
+async def roll_ids(script, committee):
+    return [row["id"] for row in (await committee.ask("GET", f"/elections/{script.ids['election']}/roll"))["voters"]]
+
+
+@pytest.mark.parametrize(("name", "part"), [("addToRoll", "voters"), ("changeRoll", "add")])
+async def test_a_retry_may_list_its_voters_in_another_order_but_not_swap_their_weights(town, name, part):
+    script = await script_with_draft(town)
+    rows = members()
+    first = await script.done(name, {part: rows})
+    for reordered in permutations(rows):
+        assert await script.done(name, {part: list(reordered)}) == first
+    for other in (swapped(rows, "weight"), swapped(rows, "group"), rows[1:], members()):
+        assert refusal_of(await script.send(name, {part: other})) == REUSED
+    assert await roll_size(script) == 3
+
+
+async def test_voters_with_swapped_ids_are_another_request(town):
+    script = await script_with_draft(town)
+    rows = [{"email": address(), "id": b64(secrets.token_bytes(16))} for _ in range(2)]
+    await script.refuses("addToRoll", {"voters": rows}, {"voters": swapped(rows, "id")})
+    assert (await script.done("addToRoll", {"voters": rows[::-1]}))["accepted"] == 2
+
+
+async def test_a_retry_may_reorder_its_corrections_but_not_swap_their_addresses(town, committee):
+    script = await script_with_draft(town)
+    await script.done("addToRoll", {"voters": members()})
+    rows = [{"id": voter, "email": address()} for voter in await roll_ids(script, committee)]
+    first = await script.refuses("changeRoll", {"change": rows}, {"change": swapped(rows, "email")})
+    assert await script.done("changeRoll", {"change": rows[::-1]}) == first
+
+
+async def test_a_fingerprint_from_before_the_upgrade_matches_its_retry(town):
+    script = await script_with_draft(town)
+    rows = members()
+    draft = {"title": "Lunch", "questions": [question("Fruit?", "Apple", "Pear") | {"rules": {}}]}
+    requests = [
+        ("addToRoll", {"voters": rows}, {"voters": swapped(rows, "weight")}),
+        ("changeRoll", {"add": members()}, {"add": members()}),
+        ("draftElection", draft, {"title": "Other"}),
+    ]
+    with patch.object(ClusterVersion, "of", return_value=9):
+        for request in requests:
+            await script.refuses(*request)
+    for request in requests:
+        await script.refuses(*request)
+    assert await roll_size(script) == 6
 
 
 async def test_an_api_key_gets_the_same_check(town):
