@@ -17,7 +17,7 @@ from .. import commands as c
 from .. import tables as t
 from ..election.book import Happening
 from ..election.idempotency import TAG_BYTES, WithIdempotencyKey, with_fingerprint
-from ..election.roll import VotersAdded
+from ..election.roll import VoterChanged, VotersAdded, weight_of
 from ..state import View
 from .leading_rounds import PENDING
 
@@ -58,7 +58,20 @@ def check_key(
         return _bind(view, wrapper, command, cast("list[Happening]", list(decision)))
     if is_same is None:
         return Refusal(PENDING, "a request with this Idempotency-Key is being recorded: try again")
-    return decision if is_same else KEY_REUSED
+    return decision if is_same or _removes_all(view, command, decision) else KEY_REUSED
+
+
+def _removes_all(view: View, command: c.Command, decision: Decision) -> bool:
+    """Tells whether the command only removes voters, and none of them is on the roll after the decision.
+
+    Each removal has a natural key of its own, so such a request is carried out in full even under a used key.
+    """
+    if isinstance(decision, Refusal) or not isinstance(command, c.EditRoll) or command.voters:
+        return False
+    happenings = [] if isinstance(decision, Known) else cast("Sequence[Happening]", decision)
+    removed = {new.event.voter for new in happenings if isinstance(new.event, VoterChanged)}
+    named = {edit.old for edit in command.edits if edit.old}
+    return bool(named) and not any(weight_of(view, command.election, voter) for voter in named - removed)
 
 
 def _bind(view: View, wrapper: WithIdempotencyKey, command: c.Command, events: list[Happening]) -> list[Happening]:

@@ -104,6 +104,31 @@ async def test_a_retry_may_reorder_its_corrections_but_not_swap_their_addresses(
     assert await script.done("changeRoll", {"change": rows[::-1]}) == first
 
 
+async def test_one_key_may_remove_one_voter_after_another(town, committee):
+    script = await script_with_draft(town)
+    await script.done("addToRoll", {"voters": members()})
+    ada, bo, cy = await roll_ids(script, committee)
+    for voter in (ada, bo, bo, ada):
+        assert (await script.done("changeRoll", {"remove": [voter]}))["removed"] == 1
+    assert refusal_of(await script.send("changeRoll", {"remove": [cy], "add": members()})) == REUSED
+    assert refusal_of(await script.send("changeRoll", {})) == REUSED
+    assert await roll_size(script) == 1
+
+
+async def test_a_removal_with_a_used_key_is_refused_if_a_voter_would_stay(town, committee):
+    script = await script_with_draft(town)
+    path = f"/elections/{script.ids['election']}/roll"
+    rows = {"voters": members()}
+    await committee.ask("POST", path, rows)
+    ada, bo, _ = await roll_ids(script, committee)
+    await script.done("changeRoll", {"remove": [ada]})
+    await committee.ask("POST", path, rows)
+    assert refusal_of(await script.send("changeRoll", {"remove": [ada, bo]})) == REUSED
+    script.key += " again"
+    await script.refuses("changeRoll", {"add": [{"email": address()}]}, {"add": [], "remove": [bo]})
+    assert await roll_size(script) == 4
+
+
 async def test_a_fingerprint_from_before_the_upgrade_matches_its_retry(town):
     script = await script_with_draft(town)
     rows = members()
