@@ -18,7 +18,8 @@ from ...ledger.format.frame import frame
 from ...ledger.store.vault import Vault
 from ...voting import commands as c
 from ...voting.election.idempotency import WithIdempotencyKey
-from .describe import RENEWED_FIELDS, Body, Operation
+from .defaults import without_defaults, without_simple_defaults
+from .describe import RENEWED_FIELDS, Operation
 
 HEADER = "Idempotency-Key"
 
@@ -32,13 +33,6 @@ class ListContent(NamedTuple):
     as_spelt: bytes
     meaning: bytes
     voter_terms: Sequence[bytes] = ()
-
-
-def _without_defaults(fields: dict[str, object], body: Body) -> dict[str, object]:
-    """Drops the fields that only spell out their default, since the request means the same without them."""
-    declared = msgspec.structs.fields(body) if isinstance(body, type) else ()
-    defaults = {field.encode_name: field.default for field in declared}
-    return {name: value for name, value in fields.items() if value != defaults.get(name, msgspec.NODEFAULT)}
 
 
 class KeyedRequest:
@@ -63,9 +57,14 @@ class KeyedRequest:
         return self._key_tag(derive_id(self._req, self.user or b""))
 
     @cached_property
-    def content(self) -> bytes:
+    def _body_tags(self) -> tuple[bytes, bytes]:
+        """The tags of the query and the body: as they are spelt, and as they are meant."""
         body = json.loads(self._req.context.get("body") or b"{}")
-        parts = [self._req.params, _without_defaults(body, self._operation.body)]
+        shape = self._operation.body
+        return self._body_tag(without_simple_defaults(body, shape)), self._body_tag(without_defaults(body, shape))
+
+    def _body_tag(self, body: dict[str, object]) -> bytes:
+        parts = [self._req.params, body]
         fields = [{name: value for name, value in part.items() if name not in RENEWED_FIELDS} for part in parts]
         return self._content_tag(self.key, json.dumps(fields, sort_keys=True).encode())
 
@@ -85,7 +84,9 @@ class KeyedRequest:
 
     def with_body(self, encoded: bytes = b"") -> WithIdempotencyKey:
         """Returns the command with the request's query and body as what is compared."""
-        return WithIdempotencyKey(self.key, self.content, secrets.token_bytes(SALT_BYTES), False, encoded)
+        as_spelt, meaning = self._body_tags
+        wrapper = WithIdempotencyKey(self.key, as_spelt, secrets.token_bytes(SALT_BYTES), False, encoded)
+        return wrapper if meaning == as_spelt else replace(wrapper, meaning=meaning)
 
     def _key_tag(self, command_id: bytes) -> bytes:
         return self._vault.request_tag(frame("request-key", command_id))

@@ -64,6 +64,26 @@ async def test_a_retry_may_spell_out_a_default(town):
     assert refusal_of(await script.send("draftElection", body | {"description": "Late"})) == REUSED
 
 
+@pytest.mark.parametrize("first_spells_out", [False, True])
+async def test_a_retry_may_differ_in_the_defaults_of_its_parts(town, first_spells_out):
+    script = Script(town)
+    fruit = {"text": "Fruit?", "method": "plurality", "options": ["Apple", "Pear"], "max_choices": 1}
+    short = {"title": "Lunch", "questions": [fruit | {"about": [{}, {"text": "Ripe."}]}]}
+    defaults = {"rules": {}, "groups": [], "shuffle": False, "about": [{"text": ""}, {"text": "Ripe.", "link": ""}]}
+    long = {"title": "Lunch", "questions": [fruit | defaults]}
+    first, second = (long, short) if first_spells_out else (short, long)
+    draft = await script.done("draftElection", first)
+    assert (await script.done("draftElection", second))["id"] == draft["id"]
+    for change in ({"shuffle": True}, {"rules": {"ties": "open"}}, {"options": ["Pear", "Apple"]}):
+        other = first | {"questions": [first["questions"][0] | change]}
+        assert refusal_of(await script.send("draftElection", other)) == REUSED
+
+
+async def test_an_empty_value_counts_where_it_erases_something(town):
+    script = await script_with_draft(town)
+    await script.refuses("amendElection", {"title": "Lunch"}, {"description": ""})
+
+
 def members():
     return [{"email": address(), "weight": weight, "group": group} for weight, group in ((1, "N"), (2, "N"), (2, "S"))]
 
@@ -132,7 +152,7 @@ async def test_a_removal_with_a_used_key_is_refused_if_a_voter_would_stay(town, 
 async def test_a_fingerprint_from_before_the_upgrade_matches_its_retry(town):
     script = await script_with_draft(town)
     rows = members()
-    draft = {"title": "Lunch", "questions": [question("Fruit?", "Apple", "Pear") | {"rules": {}}]}
+    draft = {"title": "Lunch", "questions": [question("Fruit?", "Apple", "Pear")]}
     requests = [
         ("addToRoll", {"voters": rows}, {"voters": swapped(rows, "weight")}),
         ("changeRoll", {"add": members()}, {"add": members()}),
