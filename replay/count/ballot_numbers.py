@@ -8,6 +8,7 @@ SAMPLE_ROWS = 50
 _FEWEST_ROWS = 3
 _FEWEST_DOUBTFUL_ROWS = 5
 _LONGEST_RUN_BY_CHANCE = 10
+_USUAL_TOP_SCORES = (5, 10)
 _NOUN = "ballot|paper|ballotpaper|slip|form|row|line|serial|voter|response|(stimm)?zettel|lfd|bulletin"
 _NUMBER = "nr|num|number|nummer|numéro|id|#"
 _CLEAR_HEADING = re.compile(rf"({_NOUN})?({_NUMBER})|({_NOUN})no|ballot(paper)?|(stimm)?zettel|lfd")
@@ -33,6 +34,27 @@ def numbers_ballots(heading: str, cells: Sequence[str]) -> bool:
     return fill_their_range and len(numbers) >= _FEWEST_DOUBTFUL_ROWS and numbers[0] == 1 and min(steps) > 0
 
 
+def could_be_scores(cells: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
+    """Tells whether the numbers repeat or fall, within the scale of the `others`, which are the rest of each row.
+
+    Numbers that all differ are still those of shuffled ballots if they are many, or go from 1 to the last.
+    """
+    numbers = _numbers(cells)
+    scores = [score for row in others for score in _numbers_among(row)]
+    if not numbers or not scores or all(earlier < later for earlier, later in pairwise(numbers)):
+        return False
+    if len(set(numbers)) == len(numbers) and (max(numbers) == len(numbers) or len(numbers) > _LONGEST_RUN_BY_CHANCE):
+        return False
+    return max(numbers) <= next((top for top in _USUAL_TOP_SCORES if top >= max(scores)), max(scores))
+
+
+def completes_rankings(cells: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
+    """Tells whether each row ranks from 1 without a gap only if this column is a part of it."""
+    rankings = [_numbers_among(row) for row in others]
+    completed = [ranks + _numbers([cell]) for cell, ranks in zip(cells, rankings, strict=True)]
+    return all(map(_has_no_gap, completed)) and not all(map(_has_no_gap, rankings))
+
+
 def may_number_ballots(heading: str, cells: Sequence[str]) -> bool:
     """Tells whether a column that is counted deserves a warning: its heading fits, and many of its numbers differ."""
     numbers = _numbers(cells)
@@ -45,6 +67,14 @@ def _numbers(cells: Sequence[str]) -> list[int]:
     """Returns the numbers in the filled cells, or none if any of them is not a positive whole number."""
     digits = [cell.removesuffix(".0") for cell in cells if cell]
     return list(map(int, digits)) if all(re.fullmatch("0*[1-9][0-9]{0,14}", cell) for cell in digits) else []
+
+
+def _numbers_among(cells: Sequence[str]) -> list[int]:
+    return [number for cell in cells for number in _numbers([cell])]
+
+
+def _has_no_gap(ranks: list[int]) -> bool:
+    return sorted(ranks) == list(range(1, len(ranks) + 1))
 
 
 def _words(heading: str) -> str:

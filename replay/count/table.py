@@ -23,7 +23,7 @@ from ...voting.definitions.question import OTHER
 from ...voting.harmless import from_cell
 from ...voting.weight import Weight, in_units, split
 from . import labels
-from .ballot_numbers import SAMPLE_ROWS, may_number_ballots, numbers_ballots
+from .ballot_numbers import SAMPLE_ROWS, completes_rankings, could_be_scores, may_number_ballots, numbers_ballots
 from .contest import MOST_BALLOTS, BallotFile, BallotFileError, answer_of, checked_name, unread_note, whole_number
 from .ranking import CHOOSE as CHOOSE
 from .ranking import CellSplitter, column_order
@@ -72,7 +72,7 @@ def read_table(table: Sheet, form: Form, grades: Sequence[str], hints: Hints) ->
     counts = next((at for at, heading in enumerate(table.headings) if heading.casefold() == labels.COUNT), None)
     rows = iter(table.rows)
     sample = list(islice(rows, SAMPLE_ROWS))
-    columns = _columns(table.headings, counts, hints, sample)
+    columns = _columns(table.headings, counts, form, hints, sample)
     papers, decimals = _papers(replace(table, rows=chain(sample, rows)), counts, columns, hints)
     headings = [labels.in_grid(from_cell(table.headings[at]))[1] for at in columns]
     if form in (Form.POINTS, Form.GRADES):
@@ -126,7 +126,7 @@ def _is_called(heading: str, name: str) -> bool:
     return look(name) in map(look, (heading, *labels.in_grid(heading)))
 
 
-def _columns(headings: list[str], counts: int | None, hints: Hints, sample: list[Row]) -> list[int]:
+def _columns(headings: list[str], counts: int | None, form: Form, hints: Hints, sample: list[Row]) -> list[int]:
     """Where the ballot is."""
     named = [at for at, heading in enumerate(headings) if heading and at != counts]
     if hints.columns:
@@ -134,13 +134,25 @@ def _columns(headings: list[str], counts: int | None, hints: Hints, sample: list
     if counts != 0:
         named = [at for at in named if not labels.is_of_a_form(headings[at])]
     if counts != 0 and len(named) > 1:
-        named = [at for at in named if not _has_ballot_numbers(headings[at], [row.cell(at) for row in sample], hints)]
+        named = _without_ballot_numbers(headings, named, form, hints, sample)
     asked = dict.fromkeys(labels.in_grid(headings[at])[0] or headings[at] for at in named)
     if len(asked) > 1 and any(labels.in_grid(headings[at])[0] for at in named):
         raise BallotFileError(0, f"there are several questions, {', '.join(map(repr, asked))}: {CHOOSE}")
     if not named:
         raise BallotFileError(0, f"no column looks like a ballot's: {CHOOSE}")
     return named
+
+
+def _without_ballot_numbers(
+    headings: list[str], columns: list[int], form: Form, hints: Hints, sample: list[Row]
+) -> list[int]:
+    """Drops the columns that number the ballots, unless their numbers fit the votes beside them."""
+    cells = {at: [row.cell(at) for row in sample] for at in columns}
+    certain = [at for at in columns if not _has_ballot_numbers(headings[at], cells[at], hints)]
+    others = [[row.cell(at) for at in certain] for row in sample]
+    has_scores = form in (Form.POINTS, Form.GRADES) or hints.repeats_marks
+    fits = could_be_scores if has_scores else completes_rankings
+    return [at for at in columns if at in certain or fits(cells[at], others)]
 
 
 def _has_ballot_numbers(heading: str, cells: list[str], hints: Hints) -> bool:

@@ -108,6 +108,34 @@ def test_the_numbers_of_ballots_are_no_candidate(save, heading, numbers, is_cand
     assert (f"Columns that were not read: {heading}." in count["notes"]) != is_candidate
 
 
+def test_an_option_that_is_called_like_a_ballots_number_can_win(save):
+    file = save("Voter ID,Postal voting,Early voting\n5,1,2\n4,2,0\n3,3,1\n5,0,0\n")
+    count = json.loads(run("count", file, "--method=score", "--json").stdout)
+    assert [count["question"]["options"][winner] for winner in count["outcome"]["winners"]] == ["Voter ID"]
+    assert "Warning: 'Voter ID' was counted as a candidate" in run("count", file, "--method=score").output
+
+
+@pytest.mark.parametrize(
+    ("method", "text", "is_candidate"),
+    [
+        ("schulze", "Paper,Glass,Tin,Wood,Clay 1,2,3,4,5 2,1,3,4,5 3,1,2,4,5 4,1,2,3,5 5,1,2,3,4", True),
+        ("irv", "Paper,Glass,Tin,Wood,Clay 1,2,3,, 2,1,,, 3,1,2,4,5 4,1,2,3, 5,1,2,3,4", True),
+        ("schulze", "Paper,A,B,C,D,E 1,1,2,3,4,5 2,2,1,3,4,5 3,3,1,2,4,5 4,4,1,2,3,5 5,5,1,2,3,4", False),
+        ("schulze", "Ballot,A,B,C 2,1,, 3,1,2, 4,1,2,3", False),
+        ("schulze", "Ballot,A,B,C,D 3,1,2,3,4 1,2,1,3,4 4,4,3,2,1", False),
+        ("approval", "Ballot,A,B 2,1,0 5,0,1 3,1,1", False),
+        ("score", "VoterID,A,B 9,7,2 8,3,0 10,1,1", True),
+        ("score", "VoterID,A,B 1,5,2 2,3,0 4,1,1", False),
+        ("score", "VoterID,A,B 3,5,2 1,3,0 2,1,1", False),
+        ("score", "VoterID,Ballot,A,B 17,101,5,2 12,102,3,0 15,103,1,1", False),
+        ("cumulative", "VoterID,A,B 3,1,0 1,0,3 2,1,1 1,3,0", True),
+    ],
+)
+def test_a_column_that_fits_the_other_columns_is_a_candidate(save, method, text, is_candidate):
+    count = json.loads(run("count", save(text.replace(" ", "\n")), f"--method={method}", "--json").stdout)
+    assert (text.partition(",")[0] in count["question"]["options"]) == is_candidate
+
+
 @pytest.mark.parametrize("counts", [False, True])
 @pytest.mark.parametrize(
     ("heading", "numbers", "is_doubtful"),
