@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from difflib import get_close_matches
 from functools import cache
 
 import msgspec
@@ -10,6 +11,11 @@ from msgspec import inspect
 from .problems import Refused
 
 _ERROR = re.compile(r"(?P<reason>.*)(?P<place> - at (?P<key>`key` in )?`\$(?P<path>[^`]*)`)")
+_UNKNOWN_FIELD = re.compile(
+    r"(?P<reason>Object contains unknown field `(?P<name>.*?)`)(?P<place> - at `\$(?P<path>[^`]*)`)?", re.DOTALL
+)
+_LONGEST_COMPARED = 100
+_LEAST_LIKENESS = 0.7
 _STEP = re.compile(r"\.([^.\[]+)|\[([^\]]+)\]")
 _KEY = "[key]"
 """The step from an object to its keys."""
@@ -21,11 +27,13 @@ _type_of = cache(inspect.type_info)
 
 def refusal_for(name: str, error: Exception, shape: type[msgspec.Struct]) -> Refused:
     """Explains an error in decoding `shape`: a pattern in the words of `parse.matching`, and a choice by its values."""
+    if unknown := _UNKNOWN_FIELD.fullmatch(str(error)):
+        return Refused(name, _with_known_fields(unknown, shape))
     parts = _ERROR.fullmatch(str(error))
     if parts is None:
         return Refused(name, str(error))
     reason = parts["reason"]
-    steps = [field or index for field, index in _STEP.findall(parts["path"])]
+    steps = _steps(parts["path"])
     for type_ in _types_at(_type_of(shape), [*steps, _KEY] if parts["key"] else steps):
         match type_:
             case inspect.Metadata(extra={"words": words}) if reason.startswith("Expected `str` matching regex"):
@@ -34,6 +42,26 @@ def refusal_for(name: str, error: Exception, shape: type[msgspec.Struct]) -> Ref
                 detail = f"{reason}: expected one of {', '.join(map(repr, values))}{parts['place']}"
                 return Refused(name, detail, field=_pointer(steps), values={"allowed": list(map(str, values))})
     return Refused(name, str(error))
+
+
+def _with_known_fields(error: re.Match[str], shape: type[msgspec.Struct]) -> str:
+    """Adds to the error about an unknown field the nearest known one, or else all of them."""
+    types = _types_at(_type_of(shape), _steps(error["path"] or ""))
+    objects = [type_ for type_ in types if isinstance(type_, inspect.StructType)]
+    if not objects:
+        return error[0]
+    known = list(dict.fromkeys(field.encode_name for one in objects for field in one.fields))
+    if nearest := get_close_matches(error["name"][:_LONGEST_COMPARED].lower(), known, 1, _LEAST_LIKENESS):
+        hint = f"did you mean `{nearest[0]}`?"
+    elif known:
+        hint = "the fields are " + ", ".join(f"`{field}`" for field in known)
+    else:
+        hint = "no field is expected"
+    return f"{error['reason']}: {hint}{error['place'] or ''}"
+
+
+def _steps(path: str) -> list[str]:
+    return [field or index for field, index in _STEP.findall(path)]
 
 
 def _pointer(steps: list[str]) -> str:

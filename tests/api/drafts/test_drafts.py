@@ -94,3 +94,10 @@ async def test_only_a_draft_is_deleted(town: Town) -> None:
     assert (await town.organiser.election(draft))["status"] == "cancelled"
     assert await refusal(ask("DELETE", f"/api/elections/{b64(opened)}")) == "NotADraft"
     assert (await town.organiser.election(opened))["status"] == "open"
+
+
+async def test_a_draft_with_an_unknown_field_is_told_the_known_ones(town: Town) -> None:
+    body = {"title": "Lunch", "startTime": "2030-01-01T10:00:00Z"}
+    answer = await town.ask("POST", "/api/elections", town.organiser_account, body)
+    assert answer.json["refusal"] == "MalformedBody"
+    assert "`startTime`" in answer.json["detail"] and "`opens_at`" in answer.json["detail"]

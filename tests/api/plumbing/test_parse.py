@@ -14,6 +14,8 @@ from ballot.http.plumbing.parse import (
     B64,
     GONE,
     B64Converter,
+    Input,
+    Nothing,
     b64_pattern,
     decode,
     doc,
@@ -193,3 +195,30 @@ def test_so_is_a_wrong_choice_in_a_query():
     with pytest.raises(Refused, match="one of 'code', 'mail'") as error:
         read_query(Request(create_scope(query_string="way=post"), ASGIRequestEventEmitter()), Choices)
     assert (error.value.refusal, error.value.grounds["field"]) == ("BadParameter", "/way")
+
+
+class Plan(Input, frozen=True):
+    opens_at: str = ""
+    steps: list["Plan"] | None = None
+
+
+@pytest.mark.parametrize(
+    ("body", "detail"),
+    [
+        ({"opensAt": ""}, "`opensAt`: did you mean `opens_at`?"),
+        ({"steps": [{"STEP": []}]}, "`STEP`: did you mean `steps`? - at `$.steps[0]`"),
+        ({"startTime": ""}, "`startTime`: the fields are `opens_at`, `steps`"),
+        ({"a\nb": ""}, "`a\nb`: the fields are `opens_at`, `steps`"),
+    ],
+)
+def test_an_unknown_field_is_refused_with_the_nearest_known_one_or_with_all(body, detail):
+    with pytest.raises(Refused) as error:
+        decode(Plan, encode(body))
+    assert (error.value.refusal, error.value.detail) == ("MalformedBody", f"Object contains unknown field {detail}")
+
+
+def test_so_is_an_unknown_parameter_and_a_field_where_none_is_taken():
+    with pytest.raises(Refused, match="did you mean `opens_at`"):
+        read_query(Request(create_scope(query_string="open_at=1"), ASGIRequestEventEmitter()), Plan)
+    with pytest.raises(Refused, match="no field is expected"):
+        decode(Nothing, b'{"force": true}')
