@@ -185,7 +185,12 @@ class Services:
         return NO_HEAD if row is None or row.eid is None else letterhead(decode_draft(row.draft or b""))
 
     async def record(
-        self, command: Command, *, receipt: bool = False, tables: bool = True, content: bytes | ListContent | None = None
+        self,
+        command: Command,
+        *,
+        receipt: bool = False,
+        tables: bool = True,
+        content: bytes | ListContent | None = None,
     ) -> Answer:
         """Records a command. Raises Unavailable, and Refused with the name from `voting`.
 

@@ -156,7 +156,12 @@ class RollImporter:
             return await asyncio.to_thread(in_child, read)
 
     async def _add(
-        self, user: bytes, row: queries.ElectionRow, command: bytes | None, members: list[RollMember], content: ListContent
+        self,
+        user: bytes,
+        row: queries.ElectionRow,
+        command: bytes | None,
+        members: list[RollMember],
+        content: ListContent,
     ) -> list[RefusedLine]:
         return await RollUpload(self._services, row, user).add(command, await self._lines(user, row, members), content)
 

@@ -1,5 +1,6 @@
-"""The tour in docs/reference/api-tour.md runs as it is written, and prints what its comments say."""
+"""The tour in docs/reference/api-tour.md and the README's drill run as written, and print what their comments say."""
 
+import json
 import os
 import re
 import shutil
@@ -22,6 +23,9 @@ pytestmark = [
 
 TOUR = (ROOT / "docs/reference/api-tour.md").read_text()
 SCRIPT = "".join(re.findall(r"```sh\n(.*?)```", TOUR, re.DOTALL))
+READ_CODE = r"""
+until CODE=$(curl -s "$API/local/mail" | jq -r '.messages[0].text' | grep -m1 -oE '\b[0-9]{6}\b'); do sleep 1; done
+"""
 
 
 def test_the_tour(folder, tmp_path):  # noqa: F811
@@ -43,3 +47,26 @@ def test_the_tour(folder, tmp_path):  # noqa: F811
         assert words in logged
     assert logged.count("migration") == 1 and logged.count("elected for term") >= 2
     assert "@example.org" not in logged
+
+
+def test_the_drill_of_the_readme(folder, tmp_path):  # noqa: F811
+    section = (ROOT / "README.md").read_text().partition("\n## Run a drill\n")[2].partition("\n## ")[0]
+    asking, drilling = re.findall(r"```sh\n(.*?)```", section, re.DOTALL)
+    with up(folder, "--drills") as (_, printed):
+        [(node, token)] = re.findall(r"(http://\S+)/manage/#first=(\S+)", printed)
+        first = json.dumps({"token": token, "email": "you@example.org"})
+        script = [
+            f"curl -sf {node}/api/local/organiser --json '{first}' >/dev/null\n",
+            asking.replace("http://127.0.0.1:PORT", node),
+            READ_CODE,
+            drilling,
+        ]
+        done = subprocess.run(
+            ["bash", "-ec", "".join(script)],
+            env=environment(tmp_path),
+            capture_output=True,
+            text=True,
+            timeout=5 * PATIENCE_S,
+        )
+    expected = re.findall(r"^# (.*)", drilling, re.MULTILINE)
+    assert expected and done.stdout.splitlines() == expected, done.stdout + done.stderr
