@@ -5,6 +5,7 @@ import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
 from functools import partial
+from shlex import quote
 from typing import Any
 
 import click
@@ -16,6 +17,7 @@ from ..ledger.store.damage import LogDamaged, PartLost
 from ..ledger.store.indexes import recreating_indexes
 from ..ledger.store.migrate import require_migrated
 from ..ledger.store.vault import VaultError
+from ..projections.accounts.lost_second_steps import LostSecondSteps
 from ..projections.engine.rebuild import (
     Progress,
     Rebuild,
@@ -66,11 +68,29 @@ async def _rebuild(settings: Settings, progress: Progress) -> str:
             if rebuild.loss and not status and settings.peers:
                 raise RebuildRefused(_NEEDS_PEERS)
             warning = f" They may lack rows, because {rebuild.loss}." if rebuild.loss else ""
+            accounts = _describe_accounts(await rebuild.lost_second_steps())
             if not status:
                 applied = await rebuild.finish(progress)
-                return f"The tables are rebuilt from {applied:,} entries. Start the node.{warning}"
-            await _let_node_finish(settings, ledger)
-    return f"The tables are rebuilt from {applied:,} entries, and the node uses them.{warning}"
+                return f"The tables are rebuilt from {applied:,} entries. Start the node.{warning}{accounts}"
+            try:
+                await _let_node_finish(settings, ledger)
+            except RebuildError as error:
+                raise RebuildError(f"{error}{accounts}") from error
+    return f"The tables are rebuilt from {applied:,} entries, and the node uses them.{warning}{accounts}"
+
+
+def _describe_accounts(lost: LostSecondSteps) -> str:
+    """Returns a further line for each account whose second step is damaged."""
+    closed = (
+        f"\nThe second step of {address} is lost, so the account stays closed. "
+        f"Make sure who is asking, and run `ballot operator disable-second-step {quote(address)}`."
+        for address in lost.without_app
+    )
+    without_codes = (
+        f"\nThe recovery codes of {address} no longer work. Ask the owner to sign in with the app, and make new ones."
+        for address in lost.without_codes
+    )
+    return "".join((*closed, *without_codes))
 
 
 async def _let_node_finish(settings: Settings, ledger: LedgerClient) -> None:

@@ -18,7 +18,6 @@ from falcon.asgi import Request
 from redis.asyncio import Redis
 from redis.exceptions import RedisError
 
-from ...ledger.errors import Unavailable
 from ...ledger.format.base64url import b64
 from ...mail.letter import choose_language, word
 from ...projections.accounts import people
@@ -159,7 +158,8 @@ class SecondStep:
         services = self._services
         part = await services.ask(services.private.read, account.second_step_at, SecondStepEnabled.Private)
         if part is None:
-            raise Unavailable("this node cannot read the account's second step")
+            detail = "the app's secret is lost: ask the operator to run `ballot operator disable-second-step`"
+            raise Refused("WrongSecondStep", detail, cause="second_step_lost")
         guess = await self._count_guess(account)
         step = matching_step(part.secret, code, time())
         if step is None:
@@ -185,7 +185,8 @@ class SecondStep:
         services = self._services
         part = await services.ask(services.private.read, account.recovery_codes_at, RecoveryPart)
         if part is None:
-            raise Unavailable("this node cannot read the account's recovery codes")
+            detail = "the recovery codes are lost: use the app, or ask for `ballot operator disable-second-step`"
+            raise Refused("WrongSecondStep", detail, cause="second_step_lost")
         digest = recovery_hash(code)
         if digest not in part.recovery_hashes:
             raise _wrong_code(account)

@@ -10,6 +10,7 @@ from ...ledger.store.damage import PartLost
 from ...ledger.store.vault import Vault, VaultError
 from ...ledger.turns import take_turn
 from ...voting.election.redaction import COPIED, CopiedPart
+from ...voting.election.second_step import AccountPart
 from ...voting.events import ListedAddress, P, PrivateAddress, PrivateAddresses, read_private
 from .rows import Connection, column, select
 
@@ -46,8 +47,16 @@ class PrivateReader:
         self._skips_lost = skips_lost
 
     async def read(self, connection: Connection, index: int, shape: type[P]) -> P | None:
-        """The private part of entry `index`, if there is one. Raises EntryError, VaultError."""
-        entry = (await self.entries(connection, [index])).get(index)
+        """The private part of entry `index`, if there is one. Raises EntryError, VaultError.
+
+        A lost part of a second step gives None too, because its remedy is not the backup that PartLost names.
+        """
+        try:
+            entry = (await self.entries(connection, [index])).get(index)
+        except PartLost:
+            if issubclass(shape, AccountPart):
+                return None
+            raise
         return None if entry is None else read_private(entry, shape)
 
     async def members(

@@ -37,7 +37,8 @@ from ...ledger.store.table import LogTable
 from ...ledger.store.takeover import APPLIER_LOCK, take_over
 from ...ledger.store.vault import Vault, VaultError
 from ...voting.tables import TABLES
-from ..db.rows import Connection, column, select
+from ..accounts.lost_second_steps import LostSecondSteps, lost_second_steps
+from ..db.rows import Connection, column
 from .machine import ElectionMachine
 
 FOLDED = (
@@ -176,8 +177,8 @@ class Rebuild:
 
         Raises LogDamaged, VaultError for a wrong data key, and psycopg.Error.
         """
-        [(target, schema)] = await select(self._connection, f"select ({_TARGET}), current_schema()")
-        dsn = with_options(self._dsn, f"-c search_path={REBUILD_SCHEMA},{schema}")
+        [target] = await column(self._connection, _TARGET)
+        dsn = await self._dsn_of_new_tables()
         table, machine = LogTable(self._dsn, self._vault), ElectionMachine(dsn, self._vault)
         missing_parts: list[int] = []
 
@@ -204,6 +205,15 @@ class Rebuild:
             if not self.loss and (lost := await expected_parts(self._connection, missing_parts)):
                 self.loss = PartLost(lost, after_rebuild=True)
             return applier.applied
+
+    async def _dsn_of_new_tables(self) -> str:
+        [schema] = await column(self._connection, "select current_schema()")
+        return with_options(self._dsn, f"-c search_path={REBUILD_SCHEMA},{schema}")
+
+    async def lost_second_steps(self) -> LostSecondSteps:
+        """Finds the accounts in the new tables that need a lost part to sign in. Call it before `finish`."""
+        async with await AsyncConnection.connect(await self._dsn_of_new_tables(), autocommit=True) as connection:
+            return await lost_second_steps(connection, self._vault)
 
     async def finish(self, progress: Progress) -> int:
         """Puts the new tables in force, and returns the last entry in them. Raises as `replay`, and TimeoutError."""

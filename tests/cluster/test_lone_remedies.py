@@ -8,14 +8,16 @@ import psycopg
 import pytest
 from psycopg.conninfo import make_conninfo
 
+from ballot.client.api import Refused
 from ballot.ledger.errors import Unavailable
 from ballot.ledger.format.base64url import b64
 from ballot.ledger.store.diagnosis import LOG_TABLES
+from tests.support.api.second_step import set_up_app
 from tests.support.api.stored import query
-from tests.support.ledgers import answers, refused, scrub, status
+from tests.support.ledgers import answers, ballot_at, refused, scrub, status
 from tests.support.remedies import carry_out, last_words
 from tests.support.tampering import damage_files, flip_bits, tamper, zero
-from tests.support.town import running_town
+from tests.support.town import refusal, running_town
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.cluster
@@ -196,3 +198,32 @@ async def test_postgres_ends_no_session_of_a_node_for_being_idle(server, node):
             assert query(node, "show idle_session_timeout") == [("0",)]
         finally:
             connection.execute("alter role ballot reset idle_session_timeout")
+
+
+@pytest.mark.extended
+async def test_an_account_whose_second_step_is_lost_stays_closed_until_the_operator_turns_that_off(server, node):
+    owner = await server.account()
+    await server.cluster.grant(owner.email, "admin")
+    app = await set_up_app(owner)
+    await server.settled()
+    [(index,)] = query(node, "select second_step_at from accounts where user_id = %s", owner.id)
+    flip = f"update ledger_private set sealed = set_byte(sealed, 0, get_byte(sealed, 0) # 1) where index = {index}"
+    node.kill_ledger()
+    tamper(node, flip)
+    exit_status, output = await ballot_at(node, "node", "rebuild")
+    node.start_ledger()
+    await answers(node)
+    assert await refusal(owner.sign_in()) == "SecondStepNeeded"
+    assert not exit_status and owner.email in output and "`ballot operator disable-second-step" in output
+
+    for code in (app.code(), app.recovery_codes[0]):
+        owner.api.ask_second_step = lambda _, code=code: asyncio.sleep(0, code)
+        with pytest.raises(Refused, match="ballot operator disable-second-step"):
+            await owner.sign_in()
+    exit_status, output = await ballot_at(node, "operator", "disable-second-step", owner.email)
+    assert not exit_status, output
+    await server.settled()
+    await owner.sign_in()
+    assert owner.roles == ["admin"]
+    tamper(node, flip)
+    assert (await scrub(node))["findings"] == []

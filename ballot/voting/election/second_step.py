@@ -2,15 +2,18 @@
 
 An HTTP worker checks the codes. A command's `basis` is the account's `recovery_codes_at` as the worker read it, which
 is 0 without a second step. The leader refuses one that is outdated.
+
+Only the private parts have the key of the account's row. If one is lost, a node finds the row by the public `user`.
 """
 
 from typing import Annotated
 
 from msgspec import Meta
+from msgspec.structs import replace
 
 from ...ledger.format.entry import Entry
 from .. import tables as t
-from ..state import Place, Plus, Put, View, put
+from ..state import Change, Place, Plus, Put, View, put
 from .book import Changes, Decided, Denied, change, decision, happens
 from .messages import Cause, Command, Count, Event, Hash, Id, PrivatePart, read_private
 from .topic import Topic
@@ -21,6 +24,7 @@ TOPIC = Topic(
 )
 
 RECOVERY_CODES = 10
+ALL_USED = (1 << RECOVERY_CODES) - 1
 RecoveryHashes = Annotated[list[Hash], Meta(max_length=RECOVERY_CODES)]
 RecoveryNumber = Annotated[int, Meta(ge=0, lt=RECOVERY_CODES)]
 
@@ -84,7 +88,11 @@ def enable_second_step(view: View, cmd: EnableSecondStep, now_us: int) -> Decide
 @change
 def second_step_enabled(event: SecondStepEnabled, entry: Entry) -> Changes:
     if part := read_private(entry, SecondStepEnabled.Private):
-        yield put(t.Account, part.tag, second_step_at=entry.index, recovery_codes_at=entry.index, used_recovery_codes=0)
+        yield _enabled(part.tag, entry.index)
+
+
+def _enabled(tag: bytes, index: int) -> Put:
+    return put(t.Account, tag, second_step_at=index, recovery_codes_at=index, used_recovery_codes=0)
 
 
 # -- recovery codes
@@ -118,7 +126,11 @@ def renew_recovery_codes(view: View, cmd: RenewRecoveryCodes, now_us: int) -> De
 @change
 def recovery_codes_renewed(event: RecoveryCodesRenewed, entry: Entry) -> Changes:
     if part := read_private(entry, RecoveryCodesRenewed.Private):
-        yield put(t.Account, part.tag, recovery_codes_at=entry.index, used_recovery_codes=0)
+        yield _renewed(part.tag, entry.index)
+
+
+def _renewed(tag: bytes, index: int) -> Put:
+    return put(t.Account, tag, recovery_codes_at=index, used_recovery_codes=0)
 
 
 class UseRecoveryCode(Command, frozen=True):
@@ -184,10 +196,41 @@ def disable_second_step(view: View, cmd: DisableSecondStep, now_us: int) -> Deci
 @change
 def second_step_disabled(event: SecondStepDisabled, entry: Entry) -> Changes:
     if part := read_private(entry, SecondStepDisabled.Private):
-        columns = dict.fromkeys(("second_step_at", "recovery_codes_at", "used_recovery_codes"))
-        yield Put(t.Account.table, (part.tag,), columns)
+        yield _disabled(part.tag)
+
+
+def _disabled(tag: bytes) -> Put:
+    return Put(t.Account.table, (tag,), dict.fromkeys(("second_step_at", "recovery_codes_at", "used_recovery_codes")))
 
 
 SecondStepCommand = EnableSecondStep | RenewRecoveryCodes | UseRecoveryCode | DisableSecondStep
 SecondStepEvent = SecondStepEnabled | RecoveryCodesRenewed | RecoveryCodeUsed | SecondStepDisabled
 SECOND_STEP_KINDS = ("SecondStepEnabled", "RecoveryCodesRenewed", "RecoveryCodeUsed", "SecondStepDisabled")
+
+
+# -- a private part that is lost
+
+
+def change_without_part(event: SecondStepEvent, index: int, tag: bytes) -> Put:
+    """Returns what entry `index` changes in the account with this tag, as far as its public part shows that.
+
+    That is the same as with the private part, except that any of the recovery codes may be the one that was used.
+    """
+    match event:
+        case SecondStepEnabled():
+            return _enabled(tag, index)
+        case RecoveryCodesRenewed():
+            return _renewed(tag, index)
+        case RecoveryCodeUsed():
+            return put(t.Account, tag, used_recovery_codes=ALL_USED)
+        case SecondStepDisabled():
+            return _disabled(tag)
+
+
+def without_overflow(view: View, change: Change) -> Change:
+    """Drops the use of a recovery code if all count as used, because adding its bit would clear those of others."""
+    if isinstance(change, Put) and "used_recovery_codes" in change.add:
+        account = view.get(t.Account, *change.key)
+        if account and account.used_recovery_codes == ALL_USED:
+            return replace(change, add={})
+    return change

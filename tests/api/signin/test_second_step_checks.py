@@ -11,7 +11,6 @@ from ballot.http.plumbing.problems import Refused
 from ballot.http.signin import second_step
 from ballot.http.signin.authenticator import recovery_hash
 from ballot.http.signin.tokens import Bearer
-from ballot.ledger.errors import Unavailable
 from ballot.projections.accounts import people
 from ballot.projections.elections.queries import AccountRow
 from tests.support.services import refuses
@@ -127,5 +126,6 @@ async def test_a_recovery_code_is_used_up_in_the_log_by_its_number(worker):
 @pytest.mark.parametrize("code", [APP_CODE, "AAAA"], ids=["app", "recovery"])
 async def test_a_node_that_lacks_the_secrets_judges_no_code(worker, code):
     worker.parts.clear()
-    with pytest.raises(Unavailable):
+    with pytest.raises(Refused, match="ballot operator disable-second-step") as caught:
         await worker.require(code)
+    assert caught.value.grounds == {"cause": "second_step_lost"}
