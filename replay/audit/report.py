@@ -18,6 +18,7 @@ from ...voting.franchise import Franchise
 from ...voting.further_rounds.standing import RoundSummary
 from ...voting.seating.decision import Decision
 from ...voting.seating.unopposed import UnopposedResult
+from ...voting.unreadable import SkippedKind
 from ..export.records import NO_EXPORT
 
 # How many findings with the same name are kept. A log without its first entry would otherwise fill the memory.
@@ -38,7 +39,7 @@ LEVELS = tuple(Level)
 _FOUND_BY_THE_AUDIT = {
     Level.STRUCTURE: """
         MalformedExport ExportGoesOn ExportBreaksOff EndDiffers MalformedEntry UnknownKind MalformedEvent
-        MalformedCheckpoint MalformedDefinition""",
+        MalformedCheckpoint MalformedDefinition NotSkippable""",
     Level.CHAIN: """
         GenesisMissing GenesisDiffers GenesisRepeated ChainBroken CheckpointRolledBack CheckpointMisplaced
         RootDiffers EndNotCovered RecoveryMisstated""",
@@ -359,6 +360,7 @@ class Report:
     meetings: Sequence[MeetingReport] = ()
     skipped: Sequence[SkippedElection] = ()
     forks: Sequence[ForkReport] = ()
+    skipped_kinds: Sequence[SkippedKind] = ()
 
     @property
     def passed(self) -> bool:
@@ -420,6 +422,7 @@ class Report:
             "elections": elections,
             "meetings": [asdict(meeting) for meeting in self.meetings],
             **({"forks": [asdict(fork) for fork in self.forks]} if self.forks else {}),
+            **({"skipped_kinds": [kind._asdict() for kind in self.skipped_kinds]} if self.skipped_kinds else {}),
         } | ({"skipped": [asdict(election) for election in self.skipped]} if self.skipped else {})
 
 

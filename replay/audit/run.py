@@ -27,6 +27,7 @@ from ...voting.election.book import Violation, enforce, objections
 from ...voting.fold import fold
 from ...voting.life_cycle import Status
 from ...voting.scheme import vote_kinds
+from ...voting.unreadable import NOT_SKIPPABLE, is_marked_wrongly
 from ..export.records import CheckpointRecord, EndRecord, ExportError, Record
 from . import earlier, preparation  # noqa: F401 Importing them registers their checks.
 from .accounting import account, note_checkpoint
@@ -103,6 +104,7 @@ def audit(
             meetings=list(meetings_in(state)),
             skipped=skipped,
             forks=forks,
+            skipped_kinds=list(state.unreadable.skipped_kinds.values()),
         )
     finally:
         pool.close()
@@ -196,6 +198,8 @@ class _Reader:
         except e.EventError as error:
             state.find("MalformedEvent", entry.index, str(error))
         else:
+            if is_marked_wrongly(entry):
+                state.find("NotSkippable", entry.index, NOT_SKIPPABLE)
             # A list of members counts only if the chain took it.
             if state.deep and (has_new_members or not isinstance(event, e.MembersChanged)):
                 _judge(state, event, entry)

@@ -69,11 +69,7 @@ def show_report(report: Report, *, pinned: bool) -> None:
         say("")
     for election in elections.values():
         say("", *election_lines(election, counted=counted), "")
-    for skipped in report.skipped:
-        say(
-            f"NOTICE: skipped the unrelated election {b64(bytes.fromhex(skipped.election))} from entry {skipped.index} "
-            "on, because a newer version wrote it. Only the chain of its later entries was verified."
-        )
+    _show_skipped(report)
     levels = [(level.value, report.verdict(level), len(report.at(level))) for level in LEVELS]
     for name, verdict, findings in [("level", "verdict", "findings"), *levels]:
         say(f"  {name:<14}{verdict:<13}{findings}")
@@ -90,6 +86,19 @@ def show_report(report: Report, *, pinned: bool) -> None:
         say(f"the first that is broken: entry {report.first.index}, {report.first.detail}")
     reservations = _reservation(report) + _forks(report) + _changed_rounds(*report.elections)
     say(f"audit: {'PASS' if report.passed else 'FAIL'}{reservations}")
+
+
+def _show_skipped(report: Report) -> None:
+    for skipped in report.skipped:
+        say(
+            f"NOTICE: skipped the unrelated election {b64(bytes.fromhex(skipped.election))} from entry {skipped.index} "
+            "on, because a newer version wrote it. Only the chain of its later entries was verified."
+        )
+    for kind, first, entries in report.skipped_kinds:
+        say(
+            f"NOTICE: skipped the unknown kind {kind} (entries: {entries}, the first is {first}), which says that no "
+            "count depends on it. A newer version can check that."
+        )
 
 
 def _reservation(report: Report) -> str:

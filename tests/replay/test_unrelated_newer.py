@@ -1,20 +1,16 @@
 """One election's new features stop neither the audit nor the trustees and voters of another, and accuse nobody."""
 
-from types import SimpleNamespace
-from unittest.mock import AsyncMock
-
 import pytest
 
-from ballot.client.trust import UpdateNeeded
 from ballot.ledger.format.base64url import b64
 from ballot.replay.export.records import EntryRecord
-from ballot.schemes.mixnet.client.reader import ElectionReader
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import Question, election_id
 from ballot.voting.unreadable import Unreadable
 from tests.support import node
 from tests.support.auditing import audited, run
 from tests.support.exporting import as_bytes
+from tests.support.trustee_reading import follow
 from tests.world.log import Draft, Log, founded
 from tests.world.rounds import Rounds
 
@@ -42,24 +38,6 @@ def from_newer_version(log, election, what):
         draft = Draft("VotersImported", entry.fields if what == "kind" else {})
     changed = Log([*log.drafts[: entry.index - 1], draft, *log.drafts[entry.index :]])
     return changed, entry.index
-
-
-async def follow(log, election, followed):
-    """Reads the log as the commands of a mix-net's trustees and voters do. Returns the error, and the warnings."""
-
-    async def after(entry, at_least):
-        for later in log.entries[entry.index :]:
-            yield later
-
-    proven = SimpleNamespace(entry=AsyncMock(return_value=log.entries[0]), after=after)
-    reader = ElectionReader(SimpleNamespace(index=0), proven, election)
-    reader._related = AsyncMock(return_value=set(followed))
-    try:
-        await reader.catch_up()
-    except UpdateNeeded:
-        return "UpdateNeeded", reader.warnings
-    assert reader.election.tally
-    return "", reader.warnings
 
 
 @pytest.mark.parametrize(

@@ -46,6 +46,7 @@ def told(report: dict[str, Any]) -> dict[str, Any]:
         name: report[name] for name in ("passed", "entries", "checkpoints", "genesis", "root", "levels", "meetings")
     }
     same["forks"] = report.get("forks")
+    same["skipped_kinds"] = report.get("skipped_kinds")
     first = report["first"] and (report["first"]["index"], report["first"]["level"])
     elections = [election_of(election) for election in report["elections"]]
     return same | {"findings": findings, "first": first, "recoveries": recoveries, "elections": elections}

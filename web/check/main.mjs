@@ -159,6 +159,7 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
     ${report.passed ? electionResults(subjects, meetings, wanted) : nothing}
     ${trusted(meant(opened, wanted), state.fingerprint, (fingerprint) => change({ fingerprint }))}
     ${report.skipped ? html`<p class="soft">${t("check.skipped.newer")}</p>` : nothing}
+    ${report.skipped_kinds ? html`<p class="soft">${t("check.skipped.kinds", { kinds: report.skipped_kinds.map(({ kind }) => kind).join(", ") })}</p>` : nothing}
     ${hasSkipped ? html`<p class="soft">${t("check.skipped")}</p><p>${button(t("check.others"), { onClick: widen })}</p>` : nothing}
     <details><summary>${t("check.details")}</summary>
       <p class="small">${took} ${t("check.compare")}</p>

@@ -146,6 +146,18 @@ class OrderedEvent(Event, frozen=True, kw_only=True):
         return ()
 
 
+SKIPPABLE = "skippable"
+
+
+class SkippableEvent(Event, frozen=True, kw_only=True):
+    """Marks its entries, so that an audit which does not know the kind skips them and still gives a verdict.
+
+    No count, no report of an audit and no rule of an unmarked kind may depend on such an event, or on what it changes.
+    """
+
+    skippable: bool = True
+
+
 class PrivatePart(msgspec.Struct, frozen=True):
     """The private part of an entry. It is erased one day, and no export has it."""
 

@@ -9,7 +9,7 @@ from typing import TypeVar
 
 from ..life_cycle import When
 from .book import add_to_book
-from .messages import KINDS, Cause, CorrectionKind, Event, OrderedEvent
+from .messages import KINDS, SKIPPABLE, Cause, CorrectionKind, Event, OrderedEvent
 
 E = TypeVar("E", bound=type[Event])
 
@@ -45,6 +45,8 @@ class Topic:
                 raise TypeError(f"{event.__name__} does not say what its order signs: give it the method `act`")
             if (when or correction) and "election" not in event.__struct_fields__:
                 raise TypeError(f"{event.__name__} needs the field `election`")
+            if SKIPPABLE in event.__struct_fields__ and (correction or issubclass(event, OrderedEvent)):
+                raise TypeError(f"{event.__name__} cannot be skippable: an audit needs every correction and order")
             event.cause, event.when, event.correction, event.since = cause, when, correction, since
             KINDS.update(dict.fromkeys(kinds or [event.__name__], event))
             add_to_book(event)

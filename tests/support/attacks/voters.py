@@ -285,6 +285,9 @@ VOTER_ATTACKS: dict[str, Attack] = {
     "a voter gets two credentials": Attack("IssuedTwice", insert(ISSUED, issued_again)),
     "a credential is issued after the close": Attack("IssuedOutsideElection", insert("ElectionClosed", issued_again)),
     "a kind is made up": Attack("UnknownKind", insert("TermOpened", Draft("VotesMoved", {})), "VotesMoved"),
+    "the close claims that no count depends on it": Attack(
+        "NotSkippable", edit("ElectionClosed", skippable=True), "ElectionClosed"
+    ),
     "a payload lacks a field": Attack(
         "MalformedEvent", insert("TermOpened", Draft("RoleGranted", {"user": bytes(16)})), "RoleGranted"
     ),

@@ -44,6 +44,12 @@ function listsFit({ voters, decimals, groups, keys }) {
 }
 
 /**
+ * Tells whether an event is marked as skippable, although its kind does not declare that.
+ * @param {Kind} kind @param {{skippable?: boolean}} event
+ */
+export const isMarkedWrongly = (kind, event) => event.skippable === true && !("skippable" in KINDS[kind]);
+
+/**
  * The fields of an entry's payload as an object. Throws EventError, UnknownKind.
  * @param {{kind: string, publicPart: Uint8Array}} entry
  */
@@ -63,6 +69,7 @@ export function readEvent({ kind, publicPart }) {
     event[name] = fields.get(name);
     if (!type(event[name])) throw new EventError(`the field ${name} is missing or of another type`);
   }
+  if (fields.get("skippable") === true) event.skippable = true;
   if (kind === "VotersAdded" && !listsFit(event)) throw new EventError("a list does not fit the voters");
   return event;
 }

@@ -112,8 +112,10 @@ export function summary(state, checkpoints, elections) {
   const skipped = state.unreadable.entries
     .filter((entry) => !tooNew.includes(entry))
     .map(({ election, index }) => ({ election, index }));
+  const skippedKinds = [...state.unreadable.skippedKinds.values()];
   return {
     ...(skipped.length > 0 && { skipped }),
+    ...(skippedKinds.length > 0 && { skipped_kinds: skippedKinds }),
     passed: findings.length === 0,
     newer,
     entries: state.tree.size,

@@ -8,7 +8,7 @@ import { ChainCheck } from "./chain.mjs";
 import { runHere } from "./checks.mjs";
 import { decisionsIn } from "./decisions.mjs";
 import { checkForks } from "./election/forks.mjs";
-import { EventError, readEvent, UnknownKind } from "./events.mjs";
+import { EventError, isMarkedWrongly, readEvent, UnknownKind } from "./events.mjs";
 import { Lookahead } from "./lookahead.mjs";
 import { meetingsOf, reportOn, summary } from "./report.mjs";
 import { AuditState } from "./state.mjs";
@@ -122,8 +122,8 @@ export async function readRecords(records, state, chain, onEnd = () => {}) {
 
 /** @param {AuditState} state @param {any} entry Null if its payload cannot be believed. */
 async function takeEntry(state, entry) {
-  if (entry === null || state.unreadable.skips(entry)) return;
   const index = state.tree.size; // Of a log put together from pieces, the header may say otherwise.
+  if (entry === null || state.unreadable.skips(entry, index)) return;
   let event;
   try {
     event = readEvent(entry);
@@ -134,6 +134,10 @@ async function takeEntry(state, entry) {
       state.unreadable.add({ level: "structure", name: "UnknownKind", index, detail: error.message, election });
     } else state.findBrokenRule("structure", "MalformedEvent", index, error.message);
     return;
+  }
+  if (isMarkedWrongly(entry.kind, event)) {
+    const detail = "it says that no count depends on it, which its kind does not declare";
+    state.findBrokenRule("structure", "NotSkippable", index, detail);
   }
   const election = event.election && state.elections.get(hex(event.election));
   const { timeUs, digest, hash, kind } = entry;

@@ -9,6 +9,7 @@ import { unpack } from "../format/msgpack.mjs";
 /**
  * @import { Finding } from "./state.mjs"
  * @typedef {Finding & {election: string}} UnreadableEntry `election` is empty if the entry names none.
+ * @typedef {{kind: string, first: number, entries: number}} SkippedKind The skippable entries of an unknown kind.
  */
 
 const ID_BYTES = 16;
@@ -20,6 +21,8 @@ export class Unreadable {
   #first = new Map();
   /** @type {Map<string, Set<string>>} Related elections share one set. */
   #related = new Map();
+  /** @type {Map<string, SkippedKind>} */
+  skippedKinds = new Map();
 
   /** The entries at which the skipping began. */
   get entries() {
@@ -38,9 +41,14 @@ export class Unreadable {
 
   /**
    * Notes which elections the entry relates, and returns whether it must be left unjudged.
-   * @param {{kind: string, publicPart: Uint8Array}} entry
+   * @param {{kind: string, publicPart: Uint8Array}} entry @param {number} [index] Its position in the log.
    */
-  skips({ kind, publicPart }) {
+  skips({ kind, publicPart }, index = 0) {
+    if (!Object.hasOwn(KINDS, kind) && fieldsOf(publicPart).get("skippable") === true) {
+      const seen = this.skippedKinds.get(kind) ?? { kind, first: index, entries: 0 };
+      this.skippedKinds.set(kind, { ...seen, entries: seen.entries + 1 });
+      return true;
+    }
     if (LINKING_KINDS.includes(kind) || !Object.hasOwn(KINDS, kind)) this.#relate(fieldsOf(publicPart));
     return this.#first.size > 0 && this.affecting(namedElection(publicPart)).length > 0;
   }

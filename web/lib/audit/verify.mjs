@@ -54,6 +54,8 @@ function show(file, report) {
   for (const { index } of report.recoveries)
     console.log(`  NOTICE: recovered at entry ${index}, entries may be missing`);
   for (const fork of report.forks ?? []) console.log(`  NOTICE: forked at entry ${fork.lost_at}, entries were lost`);
+  for (const { kind, first, entries } of report.skipped_kinds ?? [])
+    console.log(`  NOTICE: skipped the unknown kind ${kind} (entries: ${entries}, the first is ${first})`);
   for (const { meeting, state, corrections } of report.meetings) {
     console.log(`  meeting ${meeting}: ${state}`);
     showCorrections(corrections);

@@ -23,7 +23,7 @@ from ....voting.fold import fold
 from ....voting.life_cycle import TALLIED
 from ....voting.readable import named_election
 from ....voting.state import MemoryTables, Scope
-from ....voting.unreadable import Unreadable
+from ....voting.unreadable import NOT_SKIPPABLE, Unreadable, is_marked_wrongly
 from ....voting.vote_links import Lineage
 from ..voting.casting import MixBallotCast
 from ..voting.record import DecidedStep, MixRecord
@@ -151,6 +151,7 @@ class ElectionReader:
                 self._unreadable.add(entry, "UnknownKind", str(error))
                 continue
             if name == self._election:
+                self.warnings += [f"entry {entry.index}: {NOT_SKIPPABLE}"] if is_marked_wrongly(entry) else []
                 self.warnings += [
                     f"entry {entry.index}: {o.detail}" for o in objections(self.tables, event, entry.time_us)
                 ]

@@ -1,0 +1,25 @@
+"""Reads a made-up log with the reader of a mix-net's commands."""
+
+from types import SimpleNamespace
+from unittest.mock import AsyncMock
+
+from ballot.client.trust import UpdateNeeded
+from ballot.schemes.mixnet.client.reader import ElectionReader
+
+
+async def follow(log, election, followed):
+    """Reads the log as the commands of a mix-net's trustees and voters do. Returns the error, and the warnings."""
+
+    async def after(entry, at_least):
+        for later in log.entries[entry.index :]:
+            yield later
+
+    proven = SimpleNamespace(entry=AsyncMock(return_value=log.entries[0]), after=after)
+    reader = ElectionReader(SimpleNamespace(index=0), proven, election)
+    reader._related = AsyncMock(return_value=set(followed))
+    try:
+        await reader.catch_up()
+    except UpdateNeeded:
+        return "UpdateNeeded", reader.warnings
+    assert reader.election.tally
+    return "", reader.warnings
