@@ -179,17 +179,20 @@ await turn();
 
 function view() {
   if (!shown) return html`<h1>${t("manage.title")}</h1>${progress({ label: t("manage.loading") })}`;
-  if (!desk.election || !api.user) return html`${recoveryNote()}${shown.view()}${desk.meanwhile()}`;
+  if (!desk.election || !api.user) return html`${recoveryNote("list")}${shown.view()}${desk.meanwhile()}`;
   const screen = html`${recoveryNote()}${outdatedNote(desk, turn)}${shown.view()}${desk.meanwhile()}${desk.isUnsaved ? unsavedNote() : nothing}`;
   return shown.isAlone ? screen : framed(desk, screen, shown);
 }
 
-/** Whoever signs in with a recovery code has probably lost her phone. The account's screen has its own offer. */
-function recoveryNote() {
+/**
+ * Offers a new phone to whoever has signed in with a recovery code. The account's screen has its own offer.
+ * @param {string} [layout] The class that gives it the width of the screen below.
+ */
+function recoveryNote(layout = "") {
   const count = api.keep.load()?.recoveryCodesLeft;
   if (count === undefined || location.hash === ACCOUNT) return nothing;
   const text = html`${t("account.app.left", { count })} <a href=${ACCOUNT}>${t("account.app.replace")}</a>`;
-  return notice({ kind: "warn", title: t("account.recovered"), text });
+  return html`<div class=${layout}>${notice({ kind: "warn", title: t("account.recovered"), text })}</div>`;
 }
 
 /** Changes outlive a reload, so there must be a way to drop those that are refused. */
