@@ -85,7 +85,8 @@ def test_a_cast_that_could_be_linked_is_refused_before_anything_is_asked(name: s
     assert set(ledger.asked) <= {"status"}
 
 
-async def test_casts_are_limited_together() -> None:
+async def test_casts_are_limited_together(monkeypatch) -> None:
+    monkeypatch.setattr("ballot.http.plumbing.limits.monotonic", lambda: 0.0)
     async with ASGIConductor(create_app(make_deps(StubLedger(), votes_per_second=3))) as conductor:
         answers = [await conductor.simulate_post(VOTES, headers=OCTETS, body=b"x") for _ in range(5)]
     assert answers[-1].headers["retry-after"] == "1"
