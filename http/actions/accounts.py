@@ -34,7 +34,7 @@ from ..signin.access import erased
 from ..signin.codes import ENTER, RESET, Asked, Asker, Pending, Use, wrong_code
 from ..signin.passwords import check_strength, prehash
 from ..signin.provider import RETURN_PATH
-from ..signin.recent_codes import Proof, Scope
+from ..signin.recent_codes import CodeScope, Proof
 from ..signin.second_step import RESET_PREFIX
 from ..signin.tokens import ONLY_FOR_VOTING, login_of
 from .trial_cluster import LocalState
@@ -214,7 +214,7 @@ class Accounts:
                 second_step_at, factor = Proof() if voting else await second_step.require(req, user, takes_pass=True)
                 if factor:
                     await second_step.recent_codes.note(
-                        Scope("repeated sign-in", asked.challenge, second_step_at), factor
+                        CodeScope("repeated sign-in", asked.challenge, second_step_at), factor
                     )
                 await self._confirmed(client, pending)
             log.info("code accepted", extra={"use": pending.what, "user": user.hex()})
@@ -226,7 +226,7 @@ class Accounts:
             await self._services.position.ask_majority()  # Another node may have made the account just now.
         proof = Proof(int.from_bytes(outcome[USER_BYTES:]))
         if proof.second_step_at:
-            scope = Scope("repeated sign-in", asked.challenge, proof.second_step_at)
+            scope = CodeScope("repeated sign-in", asked.challenge, proof.second_step_at)
             proof = proof._replace(factor=await second_step.recent_codes.factor(scope))
         try:
             return Entrant(await self.user(user, voting=voting), proof)

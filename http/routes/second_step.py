@@ -18,7 +18,7 @@ from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.authenticator import compact, matching_step, new_recovery_codes, new_secret, recovery_hash, setup_uri
 from ..signin.pending_changes import Pending, PendingApp, PendingChanges, PendingCodes
-from ..signin.recent_codes import Scope
+from ..signin.recent_codes import CodeScope
 from ..signin.second_step import codes_left
 from .signin.auth import AccountRoutes, TokenSet, language_of
 
@@ -139,7 +139,7 @@ class SecondStepRoutes(AccountRoutes):
         account = await self._own_account(req, user)
         app = await self._tested_app(req, account, body.code) if body.code else None
         codes = await self._resume(req, account, PendingCodes)
-        if codes is None or (app and app.secret != codes.secret):
+        if codes is None or (app and not secrets.compare_digest(app.secret, codes.secret)):
             app = app or PendingApp("", account.recovery_codes_at, await self._authorise_change(req, account))
             codes = PendingCodes(
                 app.secret, app.basis, app.is_last_resort, id=secrets.token_bytes(16), codes=new_recovery_codes()
@@ -215,7 +215,7 @@ class SecondStepRoutes(AccountRoutes):
             raise Refused("WrongCode", "this is not the new app's present code: check the phone's clock")
         await self._second_step.use_step(app.secret, step)
         await self._second_step.recent_codes.note(
-            Scope("login", req.context.bearer.login, account.second_step_at), "app"
+            CodeScope("login", req.context.bearer.login, account.second_step_at), "app"
         )
         return app
 

@@ -28,7 +28,7 @@ class PendingCodes(PendingApp, frozen=True, kw_only=True):
 
 
 Pending = TypeVar("Pending", bound=PendingApp)
-_PURPOSES = {PendingApp: "app setup", PendingCodes: "new recovery codes"}
+_PURPOSES: dict[type[PendingApp], str] = {PendingApp: "app setup", PendingCodes: "new recovery codes"}
 
 
 class PendingChanges:

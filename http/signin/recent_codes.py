@@ -19,7 +19,7 @@ class Proof(NamedTuple):
     factor: Factor = ""
 
 
-class Scope(NamedTuple):
+class CodeScope(NamedTuple):
     """What a code counts for. It counts only while the account has the same app."""
 
     purpose: Literal["login", "recovery sign-in", "repeated sign-in", "sign-in after a reset"]
@@ -34,27 +34,27 @@ class RecentCodes:
         self._redis = redis
         self._limits = limits
 
-    async def note(self, scope: Scope, factor: Factor) -> None:
+    async def note(self, scope: CodeScope, factor: Factor) -> None:
         await self._redis.set(self._name(scope), factor, ex=RECENT_S)
 
-    async def factor(self, scope: Scope) -> Factor:
+    async def factor(self, scope: CodeScope) -> Factor:
         """Returns the kind of the code that counts here now."""
-        stored = await self._redis.get(self._name(scope))
-        if stored is None:
+        factor = await self._redis.get(self._name(scope))
+        if factor is None:
             return ""
-        return "recovery" if stored == b"recovery" else "app"
+        return "recovery" if factor == b"recovery" else "app"
 
-    async def take(self, scope: Scope) -> Factor:
+    async def take(self, scope: CodeScope) -> Factor:
         """Returns what `factor` does, but only once."""
         factor = await self.factor(scope)
         return factor if await self._redis.delete(self._name(scope)) else ""
 
-    async def carry_over(self, old: Scope, new: Scope) -> None:
+    async def carry_over(self, old: CodeScope, new: CodeScope) -> None:
         """Lets a code count elsewhere for the rest of its five minutes."""
         factor = await self.factor(old)
         left_ms = await self._redis.pttl(self._name(old))
         if factor and left_ms > 0:
             await self._redis.set(self._name(new), factor, px=left_ms)
 
-    def _name(self, scope: Scope) -> str:
+    def _name(self, scope: CodeScope) -> str:
         return self._limits.name("second-step", scope.purpose, scope.holder.hex(), str(scope.second_step_at))

@@ -28,7 +28,7 @@ from ..plumbing.describe import SECOND_STEP_HEADER
 from ..plumbing.limits import Guesses
 from ..plumbing.problems import Refused
 from .authenticator import APP_CODE, DRIFT_STEPS, STEP_S, compact, matching_step, recovery_hash
-from .recent_codes import Factor, Proof, RecentCodes, Scope
+from .recent_codes import CodeScope, Factor, Proof, RecentCodes
 from .tokens import Bearer
 
 if TYPE_CHECKING:
@@ -92,7 +92,7 @@ class SecondStep:
 
     async def require_recent_code(self, req: Request, bearer: Bearer, second_step_at: int) -> None:
         """Uses up the request's code, unless its login has given one just now. Raises what `require` does."""
-        scope = Scope("login", bearer.login, second_step_at)
+        scope = CodeScope("login", bearer.login, second_step_at)
         if not await self.recent_codes.factor(scope) and (proof := await self.require(req, bearer.user)).factor:
             await self.recent_codes.note(scope, proof.factor)
 
@@ -102,11 +102,11 @@ class SecondStep:
         Whoever has just signed in with a recovery code needs none, because it may have been her last.
         """
         login = req.context.bearer.login
-        sign_in = Scope("recovery sign-in", login, account.second_step_at)
+        sign_in = CodeScope("recovery sign-in", login, account.second_step_at)
         if not _code_in(req) and await self.recent_codes.factor(sign_in):
             return "recovery"
         factor = await self._use_code(req, account)
-        await self.recent_codes.note(Scope("login", login, account.second_step_at), factor)
+        await self.recent_codes.note(CodeScope("login", login, account.second_step_at), factor)
         return factor
 
     async def require(self, req: Request, user: bytes, *, takes_pass: bool = False) -> Proof:
@@ -127,9 +127,9 @@ class SecondStep:
     async def note_sign_in(self, login: bytes, proof: Proof) -> None:
         """Lets the code that began a login count for it."""
         if proof.factor:
-            await self.recent_codes.note(Scope("login", login, proof.second_step_at), proof.factor)
+            await self.recent_codes.note(CodeScope("login", login, proof.second_step_at), proof.factor)
         if proof.factor == "recovery":
-            await self.recent_codes.note(Scope("recovery sign-in", login, proof.second_step_at), proof.factor)
+            await self.recent_codes.note(CodeScope("recovery sign-in", login, proof.second_step_at), proof.factor)
 
     async def note_pass(self, sign_in_pass: str, proof: Proof) -> None:
         """Lets a reset's code count once more, for the sign-in that sends this pass."""
@@ -220,8 +220,8 @@ def _guess_counter(account: queries.AccountRow) -> str:
     return f"{b64(account.user_id)} {account.second_step_at}"
 
 
-def _pass_scope(sign_in_pass: str, second_step_at: int) -> Scope:
-    return Scope("sign-in after a reset", sha256(sign_in_pass.encode()).digest(), second_step_at)
+def _pass_scope(sign_in_pass: str, second_step_at: int) -> CodeScope:
+    return CodeScope("sign-in after a reset", sha256(sign_in_pass.encode()).digest(), second_step_at)
 
 
 def _code_needed() -> Refused:

@@ -14,7 +14,7 @@ from ...plumbing.fields import AccessToken, DeviceToken, MailedChallenge, SignIn
 from ...plumbing.parse import B64, Input, Text, doc, matching
 from ...services import Routes, Services
 from ...signin.codes import Asked
-from ...signin.recent_codes import Proof, Scope
+from ...signin.recent_codes import CodeScope, Proof
 from ...signin.second_step import codes_left
 from ...signin.tokens import Bearer, login_of
 
@@ -147,8 +147,8 @@ class AccountRoutes(Routes):
     async def _replace_login(self, req: Request, user: User, second_step_at: int) -> TokenSet:
         """Begins a login in place of the request's own, whose last code counts for the rest of its time."""
         tokens = await self._begin_login(req, user, Proof(second_step_at))
-        old = Scope("login", req.context.bearer.login, req.context.second_step_at)
-        new = Scope("login", login_of(tokens.refresh_token), second_step_at)
+        old = CodeScope("login", req.context.bearer.login, req.context.second_step_at)
+        new = CodeScope("login", login_of(tokens.refresh_token), second_step_at)
         await self._services.second_step.recent_codes.carry_over(old, new)
         return tokens
 
