@@ -21,12 +21,13 @@ _LONGEST_ABBREVIATION = 3
 _ABOUT_STANDING = re.compile(f"{STANDING['paid']}|{STANDING['lapsed']}", re.IGNORECASE)
 
 
-def column_warnings(listing: Listing, columns: list[Column]) -> Iterator[str]:
+def column_warnings(listing: Listing, columns: list[Column], members: Sequence[RollMember]) -> Iterator[str]:
     """Yields a warning for each unread column that has addresses, or may sort the members into kinds."""
     unread_columns = [column for column in columns if column.role in (None, "postal")]
     if not unread_columns:
         return
-    rows = list(filter(has_at, listing.rows)) or listing.rows
+    unaddressed_lines = {member.line for member in members if not member.email}
+    rows = [row for row in listing.rows if has_at(row) or row.line in unaddressed_lines]
     has_postal_address = sum(column.role == "postal" for column in columns) > 1
     for column in unread_columns:
         cells = [row.cell(column.number - 1) for row in rows]

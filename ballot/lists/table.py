@@ -63,7 +63,7 @@ class TableReader:
             self._take(row)
         self._ask()
         if not self._chosen.eligible:
-            self._upload.warnings += column_warnings(self._listing, self._upload.columns)
+            self._upload.warnings += column_warnings(self._listing, self._upload.columns, self._upload.members)
         self._upload.warnings += width_warnings(self._listing)
         self._upload.warnings += address_warnings(self._upload.members)
 

@@ -68,6 +68,12 @@ def test_the_odd_row_at_the_end_of_a_long_list_is_counted() -> None:
     assert "'Guest' (1)" in warnings_about(text)[0]
 
 
+def test_members_without_an_address_are_counted_too() -> None:
+    text = f"Name,Email,Kind\nNora Quill,{A},Full\nPia Stone,,Guest\nOmar Reyes,{B},Full\nTotal,,"
+    assert check(text)[0]["unused"]["columns"] == {"Kind": [["Full", 2], ["Guest", 1]]}
+    assert "'Kind' is not read, and has 'Full' (2), 'Guest' (1)" in warnings_about(text)[0]
+
+
 def test_unused_addresses_are_pointed_out() -> None:
     text = f"Name,Email,Partner's other email\nNora Quill,{A},{C}\nOmar Reyes,{B},"
     [result] = check(text)

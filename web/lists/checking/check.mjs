@@ -122,7 +122,7 @@ function* stagesOf(source, choices, setting, earlier) {
   const reader =
     reusable(2)?.reader ?? (yield* new EntryReader(grid, proposal, choices, setting).read(earlier?.reader));
   yield;
-  const unused = reusable(2)?.unused ?? findUnused(grid, reader.uses);
+  const unused = reusable(2)?.unused ?? findUnused(grid, reader);
   return { source, keys, grid, proposal, reader, unused };
 }
 

@@ -180,10 +180,13 @@ export function withUse(current, chosen, number, use) {
 export const isAnswered = ({ use, columns }, chosen) =>
   Object.values(chosen).includes(use) || columns.every(({ number }) => number in chosen);
 
-/** Finds the unused columns, the lines above the headings, and cells beyond the last column. @param {Grid} grid @param {Uses} uses */
-export function findUnused(grid, uses) {
-  const { columns, listing } = grid;
-  const rows = sampleOf(grid, Infinity);
+/**
+ * Finds the unused columns, the lines above the headings, and cells beyond the last column.
+ * @param {Grid} grid @param {import("./entries.mjs").EntryReader} reader
+ */
+export function findUnused({ columns, listing }, { uses, entries }) {
+  const remarks = new Set(entries.filter(({ isRemark }) => isRemark).map(({ row }) => row));
+  const rows = listing.rows.filter((row) => !remarks.has(row));
   /** @param {Column} column @returns {UnusedColumn} */
   function summaryOf(column) {
     const cells = rows.map((row) => row.cells[column.number - 1] ?? "");
