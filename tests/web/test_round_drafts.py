@@ -66,6 +66,20 @@ async def test_a_newcomer_to_one_round_does_not_follow_to_that_of_another_office
         assert [candidate["name"] for candidate in clerk["candidates"]] == ["Cy", "Di"]
 
 
+async def test_the_review_of_a_round_asks_whether_a_newcomer_is_the_president(town, console):
+    offices = [contest("President", "Prof. Jo Lind", "Ada"), contest("Clerk", "Cy", "Di", rules={"ties": "open"})]
+    first = await (await Committee.of(town)).opened(contests=offices, one_office=True)
+    await first.count({"Prof. Jo Lind": 7}, {"Cy": 3, "Di": 3})
+    second = await first.make("/second-round", nominated=[{"name": "Jo Lind", "question": 1}])
+    async with console.at(f"{second.id}/review") as sue:
+        asked = sue.page.locator(".doubt-question")
+        await expect(asked).to_contain_text("Are “Jo Lind” and “Prof. Jo Lind” the same person?")
+        await expect(asked.get_by_role("button")).to_have_text(["Yes, write “Prof. Jo Lind”", "No, they are different"])
+        await asked.get_by_role("button", name="No, they are different").click()
+        await expect(sue.page.locator(".review [type=submit]")).to_be_visible()
+    assert (await second.open())["status"] == "open"
+
+
 async def test_the_editor_offers_no_change_to_what_a_round_inherits(town, console):
     committee = await Committee.of(town)
     offices = [

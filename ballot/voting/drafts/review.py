@@ -9,13 +9,16 @@ from msgspec import UNSET, Struct
 
 from ..contests.ballot import DraftCandidacy, derive_ballot, is_given_by_server, people_of, stated_person, with_nominees
 from ..contests.model import DraftContest, Nominations, QuestionIds
-from ..contests.names import Name, near_keys, same_key
+from ..contests.names import Name, are_near, may_be_respelled, near_keys, same_key
 from ..counting.seat_rules import SeatLimit
 from ..definitions.question import Question
 from ..definitions.unopposed import Unopposed, Vacancy
 from ..descriptions import doc
 from .draft import ElectionDraft
 from .questions.as_contests import contests_of
+
+Votes = Mapping[str, Sequence[DraftCandidacy]]
+"""Who stands in each vote, by its id."""
 
 
 class Mention(Struct, frozen=True):
@@ -59,9 +62,12 @@ class Review(Struct, frozen=True):
 
 
 def review_of(
-    election: str, draft: ElectionDraft, nominations: Nominations, other_votes: Mapping[str, Sequence[DraftCandidacy]]
+    election: str, draft: ElectionDraft, nominations: Nominations, other_votes: Votes, earlier_votes: Votes
 ) -> Review:
-    """`other_votes` are those of a meeting with one office each, by their ids."""
+    """`other_votes` are those of a meeting with one office each.
+
+    `earlier_votes` are the rounds before a further round, and the votes with which these share that rule.
+    """
     contests = contests_of(draft)
     whole = [with_nominees(contest, nominations.accepted(contest)) for contest in contests]
     candidacies = derive_ballot(contests, nominations).candidacies
@@ -76,6 +82,7 @@ def review_of(
         mentions = [_mention(election, candidacy) for candidacy in person]
         people.append(mentions + [mention for mention in elsewhere if mention.text in names])
     doubts = list(_near_names(election, candidacies, people, elsewhere)) if draft.one_office else []
+    doubts += _near_newcomers(election, candidacies, earlier_votes) if draft.one_office else []
     return Review(
         questions=draft.questions,
         question_ids=draft.question_ids or [],
@@ -162,6 +169,26 @@ def _near_names(
         if first.election == election and not is_known and texts not in asked:
             asked.add(texts)
             yield NearMatch(None, [first, second])
+
+
+def _near_newcomers(election: str, candidacies: Sequence[DraftCandidacy], earlier_votes: Votes) -> Iterator[NearMatch]:
+    """Yields each new name of a further round that resembles one from another office. The others were asked about."""
+    earlier = [_mention(vote, candidacy) for vote, standing in earlier_votes.items() for candidacy in standing]
+    for mention in (_mention(election, candidacy) for candidacy in candidacies):
+        if any(_continues(mention, other) for other in earlier):
+            continue
+        name = Name.of(mention.text)
+        rivals = {own.candidate.name for own in candidacies if own.contest.id == mention.contest}
+        others = {other.text: other for other in earlier if other.title != mention.title and other.text not in rivals}
+        for text, other in others.items():
+            if are_near(mention.text, text) or name.is_variant_of(Name.of(text)):
+                yield NearMatch(None, [mention, other])
+
+
+def _continues(mention: Mention, earlier: Mention) -> bool:
+    """Tells whether it has the earlier name, or only corrects its spelling."""
+    is_same_line = (mention.title, mention.candidate) == (earlier.title, earlier.candidate)
+    return mention.text == earlier.text or (is_same_line and may_be_respelled(mention.text, earlier.text))
 
 
 def _near_answers(election: str, contest: DraftContest) -> Iterator[NearMatch]:

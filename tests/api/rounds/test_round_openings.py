@@ -104,6 +104,31 @@ async def test_a_newcomer_gets_no_other_office_by_a_ruling_while_the_round_runs(
     assert (await refused(declined(first, 1, "Cy"))).refusal == "RoundRunning"
 
 
+async def doubts_about(vote):
+    matches = (await vote.post("/review"))["near_matches"]
+    return [[mention["text"] for mention in match["mentions"]] for match in matches]
+
+
+async def test_the_review_compares_a_newcomer_with_those_who_stood_for_other_offices(committee):
+    first = await committee.opened(contests=[contest("President", "Dr Jo Lind", "Adah"), CHAIR], one_office=True)
+    await first.count({"Dr Jo Lind": 7}, TIE)
+    second = await first.make("/second-round")
+    assert await doubts_about(second) == []  # Ada and Adah were told apart before the first round.
+    await held(second, TIE)
+    third = await second.make("/second-round", nominated=[{"name": "Jo Lind"}])
+    assert await doubts_about(third) == [["Jo Lind", "Dr Jo Lind"]]
+
+
+async def test_a_newcomer_is_compared_with_the_other_votes_of_a_meeting(committee):
+    meeting = await committee.meeting(one_office=True)
+    president = await committee.add_vote(meeting, contests=[contest("President", "Dr Jo Lind", "Cy")])
+    await held(president, {"Dr Jo Lind": 7})
+    first = await committee.add_vote(meeting, contests=[CHAIR])
+    await held(first, TIE)
+    second = await first.make("/second-round", nominated=[{"name": "Jo Lind"}])
+    assert await doubts_about(second) == [["Jo Lind", "Dr Jo Lind"]]
+
+
 async def listed_people(committee, *contests):
     """An election in which somebody has two names, so that its counts follow only her between offices."""
     board = contest("Board", "Eve", {"name": "Di Berg", "person": "di"})

@@ -64,7 +64,7 @@ export const openNearMatch = ({ id }, review) =>
   review.near_matches.find((match) => !answered.has(keyOf(id, match)) && !kept(keyOf(id, match)));
 
 /**
- * Asks whether two texts mean the same. A nomination or another vote of the meeting cannot be respelled from here.
+ * Asks whether two texts mean the same. A nomination, an earlier round or a meeting's other vote cannot be respelled here.
  * Two votes cannot tell typed names apart that differ only in capitals or spaces, so one of those has to change.
  * @param {{id: string, meeting?: string | null}} election @param {Contest[]} contests @param {NearMatch} match
  * @param {(apply: () => unknown) => void} onChange It applies the answer, and saves it.
@@ -72,7 +72,7 @@ export const openNearMatch = ({ id }, review) =>
 export function nearMatchQuestion({ id, meeting }, contests, match, onChange) {
   const [first, second] = match.mentions;
   const isFixed = (/** @type {typeof first} */ { election, text }) =>
-    (meeting && election !== id) || candidatesWith(contests, match, text).some(({ nominated }) => nominated);
+    election !== first.election || candidatesWith(contests, match, text).some(({ nominated }) => nominated);
   const spellings = [...(isFixed(second) ? [] : [first.text]), ...(isFixed(first) ? [] : [second.text])];
   const same = spellings.map((text) =>
     button(t("near.same", { text }), { onClick: () => onChange(() => spellAlike(contests, match, text)) }),
@@ -81,7 +81,7 @@ export function nearMatchQuestion({ id, meeting }, contests, match, onChange) {
   const noteDifference = () => {
     answered.add(keyOf(id, match));
     keep(keyOf(id, match), true);
-    if (!match.detail && !meeting) tellApart(contests, match);
+    if (!match.detail && !meeting && first.election === second.election) tellApart(contests, match);
   };
   const needsOtherName = first.election !== second.election && sameKey(first.text) === sameKey(second.text);
   const different = needsOtherName
