@@ -9,6 +9,7 @@ from tests.stories.console import election_on, open_vote
 from tests.stories.people import look, press, says
 from tests.support.lists import ROLLS
 from tests.web.console import Console
+from tests.web.desk import OUT_OF_SIGHT
 from tests.web.list_table import NEXT_STEP, answer, leave_table, row_in, use_column
 from tests.web.shots import SMALL
 
@@ -97,6 +98,18 @@ async def test_an_unused_column_is_summed_up_and_can_then_decide_who_votes(conso
         await answer(page, "values", "Full")
         await says(page, "5 will get a vote")
         await expect(page.locator("#list-unused dt")).to_have_text(["Row 1", "Partner"])
+
+
+async def test_the_summary_leads_to_a_column_that_is_out_of_sight(console):
+    headings = "Plot,Surname,First name,Street,Postcode,Town,Email,Membership type"
+    kinds = enumerate(["Full", "Full", "Associate"], 1)
+    rows = [f"{n},Vane {n},Vic,{n} Long Garden Lane,04109,Leipzig,v{n}@plots.example,{kind}" for n, kind in kinds]
+    async with console.at(FORM) as sue:
+        page = sue.page
+        await page.fill("#roll", "\n".join([headings, *rows]))
+        await page.locator("#list-unused").get_by_role("button", name="Membership type").click()
+        await expect(page.locator("#column-8")).to_be_focused()
+        assert await page.locator("#column-8").evaluate_all(OUT_OF_SIGHT) == []
 
 
 async def test_a_coach_pastes_a_mail_header_and_a_chat_on_her_phone(console):

@@ -173,7 +173,7 @@ export function unusedBand({ grid, unused, postalColumns }) {
     ...unused.titles.map(({ line, text, cells }) =>
       item(`${t("list.row")} ${line}`, asWritten(shortened(cells.filter(Boolean).join(", ") || text))),
     ),
-    ...columns.map((summary) => item(asWritten(columnName(summary.column)), contentOf(summary))),
+    ...columns.map((summary) => item(linkToChooser(summary.column), contentOf(summary))),
   ];
   if (!items.length && !unused.hasFurtherColumns) return nothing;
   const hint = columns.some(({ values }) => values.length) && t("list.unused.hint", { use: t("list.use.eligible") });
@@ -182,6 +182,16 @@ export function unusedBand({ grid, unused, postalColumns }) {
     ${items.length ? html`<dl>${items}</dl>` : nothing}
     ${unused.hasFurtherColumns ? html`<p>${t("list.unused.further", { most: MOST_COLUMNS })}</p>` : nothing}
   </div></td></tr></tbody>`;
+}
+
+/** In a wide file, the column's chooser may be out of sight. @param {UnusedColumn["column"]} column */
+function linkToChooser(column) {
+  const show = () => {
+    const chooser = document.getElementById(`column-${column.number}`);
+    chooser?.focus({ preventScroll: true });
+    chooser?.scrollIntoView({ block: "nearest", inline: "center" });
+  };
+  return linkButton(asWritten(columnName(column)), show);
 }
 
 /** @param {unknown} name @param {unknown} content */
