@@ -98,6 +98,9 @@ class MinutesDocument(msgspec.Struct, frozen=True):
     body: Annotated[list[Block], doc("It ends with the signatures.")]
     annexes: Annotated[list[list[Block]], doc("The blocks of each. A long one begins a new page.")]
     date: Annotated[str, doc("The day on which the vote ended or the meeting began, if it has.")] = ""
+    private_annex: Annotated[
+        list[Block] | msgspec.UnsetType, doc("What only the committee may read, if any. It gets its own last page.")
+    ] = msgspec.UNSET
 
 
 def member_label(name: str | None, number: str | None, email: str | None) -> str:

@@ -23,7 +23,8 @@ LINE = "_" * 40
 
 def as_text(document: MinutesDocument, names: Mapping[str, str] | None = None) -> str:
     """`names`: those of a code file, by id."""
-    blocks = [*document.body, *(block for annex in document.annexes for block in annex)]
+    annexes = [*document.annexes, document.private_annex or []]
+    blocks = [*document.body, *(block for annex in annexes for block in annex)]
     blocks = [block for block in blocks if not (isinstance(block, TextBlock) and block.is_repeat)]
     head = "\n".join(filter(None, [document.organisation, document.title, "=" * cell_len(document.title)]))
     return "\n\n".join([head, *("\n".join(_lines(block, names or {})) for block in blocks)])

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from ...ledger.format.base64url import b64
@@ -65,7 +66,7 @@ class MinutesSheet(VoteWriter):
         roll_calls = self.section("minutes.annex.named", roll_call_tables(words, record, list(self._roll_calls())))
         removals = self.section("minutes.annex.removals", removal_table(words, record))
         annexes = [
-            [*roll_calls, *counts, *lists, *self.section("minutes.annex.proxies", proxies), *removals],
+            [*roll_calls, *counts, *lists, *self.section("minutes.annex.proxies", proxies)],
             list(self._technical_annex()),
         ]
         title = words("minutes", title=self.title)
@@ -79,6 +80,7 @@ class MinutesSheet(VoteWriter):
             blocks,
             list(filter(None, annexes)),
             self._date(),
+            removals or UNSET,
         )
 
     def _date(self) -> str:

@@ -1,8 +1,11 @@
 """The question before a voter is taken off the roll of an open vote."""
 
+import zipfile
+
 import pytest
 from playwright.async_api import expect
 
+from tests.stories.console import download, printed
 from tests.stories.people import confirm, look, press, says
 from tests.support.drafting import Committee
 from tests.support.meetings import motion
@@ -70,3 +73,23 @@ async def test_a_reason_that_is_lost_on_its_way_can_be_sent_again(committee, con
             await confirm(page, "Save")
     await committee.town.caught_up()
     assert [one["reason"] for one in (await vote.get("/roll/reasons"))["reasons"]] == ["Has moved away."]
+
+
+@pytest.mark.extended
+async def test_the_reasons_are_printed_apart_from_the_sheet_that_is_signed(committee, console, tmp_path):
+    vote = await committee.opened(members=["Ilka Moor"], questions=[motion("New by-laws?")], late_voters=True)
+    async with console.at(f"{vote.id}/voters") as sue:
+        page = sue.page
+        await page.click("[aria-label^='Change: Ilka Moor']")
+        await press(page, "Take off the roll")
+        await page.get_by_label("Reason (optional)").fill("Has not paid.")
+        async with page.expect_response("**/reason"):
+            await confirm(page, "Take off the roll")
+        await vote.count(7)
+        await sue.show(f"{vote.id}/results")
+        signed, private = await printed(page, "Print the minutes", tmp_path / "minutes.pdf")
+        word = await download(page, "Save the minutes for Word", tmp_path / "minutes.docx")
+    assert "Secretary" in signed and "How to check the count" in signed and "Ilka" not in signed
+    assert "Ilka Moor" in private and "Has not paid." in private
+    sections = zipfile.ZipFile(word).read("word/document.xml").decode().split("<w:sectPr")
+    assert ["Has not paid." in section for section in sections[:2]] == [False, True]

@@ -94,8 +94,9 @@ export class Minutes {
 
   /** Those whom the minutes list. */
   get #members() {
-    const { body = [], annexes = [] } = this.#document ?? {};
-    const cells = [...body, ...annexes.flat()].flatMap((block) => (block.type === "table" ? block.rows.flat() : []));
+    const { body = [], annexes = [], private_annex: privateAnnex = [] } = this.#document ?? {};
+    const blocks = [...body, ...annexes.flat(), ...privateAnnex];
+    const cells = blocks.flatMap((block) => (block.type === "table" ? block.rows.flat() : []));
     return cells.filter((cell) => typeof cell !== "string");
   }
 
@@ -145,5 +146,10 @@ export function withNames(minutes, nameOf) {
     if (block.type !== "table" || !listsMembers(block)) return block;
     return { ...block, rows: block.rows.map((row) => row.map(named)).sort(([a], [b]) => compare(a, b)) };
   };
-  return { ...minutes, body: minutes.body.map(filled), annexes: minutes.annexes.map((annex) => annex.map(filled)) };
+  return {
+    ...minutes,
+    body: minutes.body.map(filled),
+    annexes: minutes.annexes.map((annex) => annex.map(filled)),
+    ...(minutes.private_annex && { private_annex: minutes.private_annex.map(filled) }),
+  };
 }

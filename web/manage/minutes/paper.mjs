@@ -13,7 +13,7 @@ const MOST_COLUMNS_BESIDE = 3;
 const MOST_LINES_BESIDE = 8;
 
 /** @param {MinutesDocument} minutes */
-export function onPaper({ language, organisation, title, date, page, body, annexes }) {
+export function onPaper({ language, organisation, title, date, page, body, annexes, private_annex: privateAnnex }) {
   // A page's margins can show only what CSS has.
   const { style } = document.documentElement;
   style.setProperty("--minutes-title", cssString([organisation, title].filter(Boolean).join(" · ")));
@@ -31,6 +31,7 @@ export function onPaper({ language, organisation, title, date, page, body, annex
         ${closing.map(partView)}${body.slice(-1).map(blockView)}${hasShortEnd ? annexes.map(annexView) : nothing}
       </div>
       ${hasShortEnd ? nothing : annexes.map(annexView)}
+      ${privateAnnex ? html`<div class="annex">${privateAnnex.map(blockView)}</div>` : nothing}
     </section>
   `;
 }

@@ -54,11 +54,11 @@ const styles = (language) => ({
 });
 
 /** @param {MinutesDocument} minutes @returns {Promise<Blob>} */
-export function asWordFile({ language, organisation, title, page, body, annexes }) {
+export function asWordFile({ language, organisation, title, page, body, annexes, private_annex: privateAnnex }) {
   const running = paragraph([organisation, title].filter(Boolean).join(" · "), { style: "detail" });
   const numbers = new TextRun({ children: [`${page} `, PageNumber.CURRENT, " / ", PageNumber.TOTAL_PAGES] });
   const footer = new Paragraph({ style: "detail", alignment: "right", children: [numbers] });
-  const [first, ...others] = sectionsOf(body, annexes).map((blocks) =>
+  const [first, ...others] = [...sectionsOf(body, annexes), ...(privateAnnex ? [privateAnnex] : [])].map((blocks) =>
     blocks.flatMap((block, at) => elementsOf(directed(block), blocks.slice(at + 1))),
   );
   const sections = [
