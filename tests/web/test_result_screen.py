@@ -5,7 +5,10 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
+from ballot.voting.seating.decision import Ruling
+from tests.stories.console import printed
 from tests.stories.effort import LAPTOP_HEIGHT, measure
+from tests.stories.people import press, says
 from tests.support.api.roll import enrolled
 from tests.support.conditions import HOUSES, NO, OWNERS, YES, motion, office
 from tests.support.pages.chair import look
@@ -151,6 +154,36 @@ async def test_there_is_one_next_step_and_the_menu_has_the_rest(town, console):
         await result_action(page, "Tell the voters")
         await page.click("dialog[open] button.main")
         await expect(page.locator("main .button:visible")).to_have_text(["Print the minutes", "Copy", "More actions"])
+
+
+async def test_a_page_that_was_left_open_follows_a_ruling_made_elsewhere(town, console, tmp_path):
+    election, _ = await first_round(town, [office()], [(1, "")] * 3, [[ADA], [ADA], [BO]])
+    async with console.at(f"{b64(election)}/results") as sue:
+        await says(sue.page, "Ada is elected.")
+        await town.organiser.make_ruling(election, Ruling(0, "declined", ["Ada"]), "She moves abroad.")
+        await town.caught_up()
+        [sheet] = await printed(sue.page, "Print a sheet to post", tmp_path / "sheet.pdf")
+        assert "Bo is elected." in sheet
+        await town.organiser.make_ruling(election, Ruling(0, "declined", ["Bo"]), "He has no time.")
+        await says(sue.page, "He has no time.")
+
+
+async def test_a_tie_between_days_is_settled_and_reopened_without_a_word_about_offices(town, console):
+    days = Question("Which day?", "plurality", ["Tuesday", "Thursday"], 1, {"things": True, "ties": "decide"})
+    election, _ = await first_round(town, [days], [(1, "")] * 2, [[[0]], [[1]]])
+    async with console.at(f"{b64(election)}/results") as sue:
+        page = sue.page
+        await expect(page.locator("#next h2")).to_have_text("This was not decided")
+        await expect(page.locator("#next")).not_to_contain_text("candidate")
+        await open_rulings(page)
+        await page.get_by_role("radio", name="Thursday").check()
+        await page.get_by_label("Reason").fill("Casting vote")
+        await press(page, "Show what would change")
+        await press(page, "Record the ruling")
+        await says(page, "The ruling is recorded.")
+        await result_action(page, "Take a ruling back")
+        await expect(page.locator("#rulings h2")).to_have_text("Take a ruling back")
+        await expect(page.locator("#rulings")).not_to_contain_text("Accepts the office")
 
 
 async def test_no_name_in_a_result_is_offered_to_the_translator(town, console):

@@ -24,11 +24,13 @@ export class Announcement {
   /**
    * @param {import("../desk.mjs").Desk} desk @param {import("../parts/mail.mjs").Report} mail
    * @param {import("../minutes/minutes.mjs").Minutes} minutes
+   * @param {() => Promise<unknown>} [refresh] Reads the results again if they have changed.
    */
-  constructor(desk, mail, minutes) {
+  constructor(desk, mail, minutes, refresh = async () => {}) {
     this.desk = desk;
     this.mail = mail;
     this.minutes = minutes;
+    this.refresh = refresh;
     this.sharing = new Sharing(desk);
     // The sheet cannot be put away once it is printed, because phones report that too early.
     minutes.onPrint = () => (this.#qr = null);
@@ -65,7 +67,11 @@ export class Announcement {
   }
 
   #print = async () => {
-    if (await this.desk.try(async () => (this.#qr = await import("../../ui/qr.mjs")))) setTimeout(print);
+    const prepare = async () => {
+      await this.refresh();
+      this.#qr = await import("../../ui/qr.mjs");
+    };
+    if (await this.desk.try(prepare)) setTimeout(print);
   };
 
   /** Draws what only paper shows: the minutes, or the sheet if that was printed last. @param {Results} results */

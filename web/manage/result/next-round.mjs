@@ -9,7 +9,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { tidyText } from "../../ui/tidy.mjs";
 import { checkboxes, menu } from "../parts/choices.mjs";
 import { Form } from "../parts/form.mjs";
-import { beginWithdrawal } from "./rulings.mjs";
+import { beginWithdrawal, isAboutThings } from "./rulings.mjs";
 
 /**
  * @typedef {import("#api").Schemas["ResultsView"]} Results
@@ -158,7 +158,8 @@ function linkToFields(desk, form, label) {
 
 /** A withdrawal between two rounds is a ruling, so this leads to that form. @param {Results} results */
 export function withdrawalButton(results) {
-  const question = undecidedQuestions(results).find((number) => results.decision?.[number].runoff?.length);
+  const offices = undecidedQuestions(results).filter((number) => !isAboutThings(results, number));
+  const question = offices.find((number) => results.decision?.[number].runoff?.length);
   if (question === undefined) return nothing;
   return html`<p>${linkButton(t("round.withdraw"), () => beginWithdrawal(question))}</p>`;
 }

@@ -15,7 +15,7 @@ import {
   undecidedQuestions,
   withdrawalButton,
 } from "./next-round.mjs";
-import { awaitsRuling } from "./rulings.mjs";
+import { awaitsRuling, isAboutThings } from "./rulings.mjs";
 
 /** @param {string} title @param {unknown} text @param {unknown} controls */
 export const nextStep = (title, text, controls) =>
@@ -32,7 +32,8 @@ export const nextStep = (title, text, controls) =>
 export function furtherRoundStep(desk, results, openRulings, reread) {
   const { id, meeting, second_round: next, second_round_status: status } = desk.election;
   const kind = roundKind(results);
-  const title = t(`second.title${kind}`);
+  const hasSeats = !undecidedQuestions(results).every((number) => isAboutThings(results, number));
+  const title = t(hasSeats ? `second.title${kind}` : "second.title.repeat");
   const ruling = awaitsRuling(results)
     ? html`<div>${button(t("rulings.tie"), { onClick: openRulings })}</div>`
     : nothing;

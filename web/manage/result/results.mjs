@@ -29,19 +29,23 @@ import { waitingView } from "./waiting.mjs";
 
 /** @typedef {import("#api").Schemas["ResultsView"]} Results */
 
+/** A result seldom changes, and takes longer to read than most things that the console watches. */
+const FRESH_MS = 10_000;
+
 export class Screen extends Component {
   /** `load` sets it. */
   #results = /** @type {Results} */ ({});
   /** @type {Awaited<ReturnType<typeof namedVotesOf>>} */
   #namedVotes = null;
   #isMailOutdated = false;
-  #stopWatchingMail = () => {};
+  #comparedAt = Date.now();
+  #stopWatching = () => {};
   #stopListening = () => {};
   #mail = new Report(this.desk);
   #delivery = new Dialog(this.desk, "delivery");
   #verdicts = new Verdicts(this.desk);
   #minutes = new Minutes(this.desk);
-  #announcement = new Announcement(this.desk, this.#mail, this.#minutes);
+  #announcement = new Announcement(this.desk, this.#mail, this.#minutes, () => this.#followDecision());
   #downloads = new Downloads(this.desk);
   #givingUp = new GivingUp(this.desk);
   #rulings = new Rulings(this.desk, () => this.#read().then(() => this.#minutes.refreshSoon()));
@@ -53,8 +57,7 @@ export class Screen extends Component {
 
   async load() {
     await this.#read();
-    const lookAtMail = async () => this.#mail.isStale && this.#mail.load().then(() => true);
-    this.#stopWatchingMail = this.desk.watch(lookAtMail);
+    this.#stopWatching = this.desk.watch(() => this.#lookForNews());
     if (!this.#results.tally && this.desk.election.status !== "cancelled") this.#listen();
   }
 
@@ -64,6 +67,23 @@ export class Screen extends Component {
     this.#namedVotes = await namedVotesOf({ ...this.desk.election, status: results.status });
     if (results.tally) await Promise.all([this.#minutes.load(), this.#mail.load(), this.#checkMail()]);
     this.#results = results;
+  }
+
+  /** Tells whether anything was read. An open dialog for rulings is left alone, since the nodes refuse an outdated one. */
+  async #lookForNews() {
+    const isDue = this.#results.tally && !this.#rulings.dialog.isOpen && Date.now() - this.#comparedAt > FRESH_MS;
+    if (isDue && (await this.#followDecision())) return true;
+    return this.#mail.isStale && this.#mail.load().then(() => true);
+  }
+
+  /** Reads everything again if a ruling or a round has changed the decision, and tells whether it has. */
+  async #followDecision() {
+    this.#comparedAt = Date.now();
+    const { decision_version: version } = await api.get(`${this.desk.path}/results`);
+    if (version === this.#results.decision_version) return false;
+    await this.desk.reload();
+    await this.#read();
+    return true;
   }
 
   async #checkMail() {
@@ -96,7 +116,7 @@ export class Screen extends Component {
 
   end() {
     this.#stopListening();
-    this.#stopWatchingMail();
+    this.#stopWatching();
   }
 
   view() {

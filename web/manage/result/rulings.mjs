@@ -50,6 +50,9 @@ export const beginWithdrawal = (question) =>
 /** Whether a tie keeps a seat or a motion open until somebody rules on it. @param {Results} results */
 export const awaitsRuling = (results) => contestsWithRulings(results).some(isTied);
 
+/** Whether the question chooses places, dates or the like. @param {Results} results @param {number} number */
+export const isAboutThings = ({ questions }, number) => Boolean(questions[number]?.rules?.things);
+
 export class Rulings {
   #election = { id: "" };
   /** Of the decision that is shown. @type {number | undefined} */
@@ -77,7 +80,7 @@ export class Rulings {
 
   /** Offers the dialog, if a ruling can be recorded. @param {Results} results */
   menuItem(results) {
-    const kinds = contestsWithRulings(results).flatMap(({ rulings }) => rulings.map(({ kind }) => kind));
+    const kinds = contestsWithRulings(results).map(({ rulings }) => rulings[0].kind);
     const isPossible = !this.desk.isObserver && kinds.length > 0;
     const usualLabel = kinds.every((kind) => kind === "take_back") ? "rulings.take_back" : "rulings";
     return isPossible && { label: t(awaitsRuling(results) ? "rulings.tie" : usualLabel), onClick: this.open };
@@ -274,16 +277,19 @@ function possibleRulings(results, number) {
       const body = { kind: kind === "withdrew" ? "declined" : kind, question, candidates: [name] };
       return { kind, label: name, election, body, freesSeat };
     });
-  if (results.in_open_round?.includes(number)) return about("accepted", silent);
+  // A place or a date can fall through, but it neither accepts nor resigns.
+  const hasPeople = !isAboutThings(results, number);
+  const acceptances = about("accepted", hasPeople ? silent : []);
+  if (results.in_open_round?.includes(number)) return acceptances;
   const advancing = runoff.filter((name) => !holders.includes(name));
   const tiedForTerms = ties.flatMap((open) => (open.about === "terms" ? open.candidates : []));
   const personal = [
-    ...about("accepted", silent),
+    ...acceptances,
     ...about("withdrew", advancing),
     ...about("conceded", tiedForTerms),
     ...about("declined", [...silent, ...reserves.filter((name) => !advancing.includes(name))]),
     ...about("ineligible", [...holders, ...reserves, ...runoff]),
-    ...about("resigned", holders),
+    ...about("resigned", hasPeople ? holders : []),
   ];
   const decidable = (tie && !ties.length ? [tie] : ties).filter((open) => open.decidable);
   const onTies = decidable.map((open) => {
@@ -297,12 +303,20 @@ function possibleRulings(results, number) {
       tie: open,
     };
   });
+  const takingBack = rulingsToTakeBack(results, number);
+  if (tie) return [...onTies, ...personal, ...takingBack];
+  // Reserves' ties are not urgent.
+  return hasPeople ? [...personal, ...onTies, ...takingBack] : [...takingBack, ...personal, ...onTies];
+}
+
+/** @param {Results} results @param {number} number @returns {Ruling[]} */
+function rulingsToTakeBack(results, number) {
+  const contest = contestsOf(results)[number];
   const inForce = (results.rulings ?? []).filter((made) => made.question === number && !made.taken_back);
-  const takingBack = inForce.map((made) => {
+  return inForce.map((made) => {
     const label = `${t(`rulings.kind.${made.kind}`)}: ${(made.kind === "tie" ? listsWith(contest, made.chosen) : made.candidates).join(", ")}`;
     return { kind: "take_back", label, election: made.election, body: { number: made.number } };
   });
-  return [...(tie ? [...onTies, ...personal] : [...personal, ...onTies]), ...takingBack]; // Reserves' ties are not urgent.
 }
 
 /** Draws every decision that would be another. @param {Results} results @param {any} preview A `DecisionPreview`. */
