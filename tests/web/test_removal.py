@@ -9,6 +9,7 @@ from tests.stories.console import download, printed
 from tests.stories.people import confirm, look, press, says
 from tests.support.drafting import Committee
 from tests.support.meetings import motion
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -41,6 +42,10 @@ async def test_replacing_the_list_asks_the_same(committee, console, newcomers):
     leavers = ["Ilka Moor", "Otto Reed"]
     vote = await committee.opened(members=leavers, questions=[motion("New by-laws?", quorum="1/2")], late_voters=True)
     staying = [voter["email"] for voter in (await vote.get("/roll"))["voters"] if voter["name"] not in leavers]
+
+    async def has_both_reasons():
+        return len((await vote.get("/roll/reasons"))["reasons"]) == len(leavers)
+
     async with console.at(f"{vote.id}/voters") as sue:
         page = sue.page
         await press(page, "Add a list, or replace the roll")
@@ -52,6 +57,7 @@ async def test_replacing_the_list_asks_the_same(committee, console, newcomers):
         await look(page, "removal-by-list")
         await confirm(page, "Replace the roll")
         await says(page, "Taken off: 2.")
+        await until(has_both_reasons)
     reasons = {one["member"]["name"]: one["reason"] for one in (await vote.get("/roll/reasons"))["reasons"]}
     assert reasons == dict.fromkeys(leavers, "They have moved away.")
 

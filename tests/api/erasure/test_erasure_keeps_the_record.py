@@ -272,8 +272,8 @@ class Club:
         blocks = []
         for election in self.held:
             minutes = await self.organiser.minutes(election)
-            blocks = [*minutes["body"], *chain(*minutes["annexes"]), *minutes.get("private_annex", ())]
-            text = json.dumps(blocks, ensure_ascii=False)
+            printed = [*minutes["body"], *chain(*minutes["annexes"]), *minutes.get("private_annex", ())]
+            text = json.dumps(printed, ensure_ascii=False)
             text = text.replace(', "erased": true', "")
             for detail in ("Erased member", *(detail for member in masked for detail in (member.name, member.email))):
                 text = text.replace(detail, "[erased]")
