@@ -18,7 +18,7 @@ from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.authenticator import compact, matching_step, new_recovery_codes, new_secret, recovery_hash, setup_uri
 from ..signin.pending_changes import Pending, PendingApp, PendingChanges, PendingCodes
-from ..signin.recent_codes import CodeScope
+from ..signin.recent_codes import CodeScope, Factor
 from ..signin.second_step import codes_left
 from .signin.auth import AccountRoutes, TokenSet, language_of
 
@@ -185,7 +185,9 @@ class SecondStepRoutes(AccountRoutes):
         """Asks for a code of the present second step, and tells whether that was the last recovery code."""
         if not account.second_step_at:
             raise Refused("NoSecondStep", "the second step is not turned on")
-        factor = await self._second_step.require_for_change(req, account)
+        return await self._was_last_code(account, await self._second_step.require_for_change(req, account))
+
+    async def _was_last_code(self, account: AccountRow, factor: Factor) -> bool:
         return factor == "recovery" and not codes_left(await self._accounts.account_of(account.user_id))
 
     async def _begin_setup(self, req: Request, account: AccountRow, refresh_token: str) -> PendingApp:
@@ -201,9 +203,15 @@ class SecondStepRoutes(AccountRoutes):
     async def _resume(self, req: Request, account: AccountRow, kind: type[Pending]) -> Pending | None:
         """Returns the change that waits. Going on with it is a lasting change, unless the owner has no code left."""
         change = await self._pending.load(req.context.bearer.login, kind, account.recovery_codes_at)
-        if change and not change.is_last_resort:
-            await self._second_step.admit_lasting_change(req)
-        return change
+        if change is None or change.is_last_resort:
+            return change
+        await self._second_step.admit_lasting_change(req)
+        login = req.context.bearer.login
+        factor = await self._second_step.recent_codes.factor(CodeScope("login", login, account.second_step_at))
+        if not await self._was_last_code(account, factor):
+            return change
+        await self._pending.mark_last_resort(login, account.recovery_codes_at)
+        return msgspec.structs.replace(change, is_last_resort=True)
 
     async def _tested_app(self, req: Request, account: AccountRow, code: str) -> PendingApp:
         """Returns the app that is being set up, if it shows this code."""

@@ -13,7 +13,7 @@ PENDING_S = 1800
 
 
 class PendingApp(msgspec.Struct, frozen=True, array_like=True):
-    """`basis` is the account's `recovery_codes_at`. With `is_last_resort`, it began with the last recovery code."""
+    """`basis` is the account's `recovery_codes_at`. With `is_last_resort`, it has taken the last recovery code."""
 
     secret: str
     basis: int
@@ -51,6 +51,12 @@ class PendingChanges:
             return None
         change = msgspec.msgpack.decode(self._vault.open(sealed, name.encode()), type=kind)
         return change if change.basis == basis else None
+
+    async def mark_last_resort(self, login: bytes, basis: int) -> None:
+        """Notes that the owner has no code left with which to finish what waits."""
+        for kind in _PURPOSES:
+            if change := await self.load(login, kind, basis):
+                await self.save(login, msgspec.structs.replace(change, is_last_resort=True))
 
     async def discard(self, login: bytes) -> None:
         await self._redis.delete(*(self._name(login, kind) for kind in _PURPOSES))

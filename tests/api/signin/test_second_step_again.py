@@ -17,7 +17,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from tests.support.api.accounts import NEW, begun, create, organiser, post
 from tests.support.api.second_step import PATH, App, Clock, address_of, set_up_app, take_login
 from tests.support.mail import text_of
-from tests.support.town import PASSWORD, refusal
+from tests.support.town import PASSWORD, Town, refusal
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
@@ -159,6 +159,42 @@ async def test_the_last_recovery_code_signs_in_and_moves_to_a_new_phone_however_
     clock.outlive_codes()
     await call(phone, CONFIRM, {"id": codes["id"]})
     await browser(town, owner, app.code())
+
+
+async def test_a_move_that_uses_up_the_last_recovery_code_on_the_way_can_be_finished(town: Town, clock: Clock) -> None:
+    owner, lost = await protected(town, clock)
+    for code in lost.recovery_codes[:-1]:
+        phone = await browser(town, owner, code)
+    app = App((await call(phone, f"{PATH}/setup"))["secret"], clock)
+    clock.outlive_codes()
+    assert await refusal(call(phone, CODES, {"code": app.code()})) == "SecondStepNeeded"
+    phone.api.ask_second_step = lambda _: asyncio.sleep(0, lost.recovery_codes[-1])
+    codes = await call(phone, CODES, {"code": app.code()})
+    phone.api.ask_second_step = None
+    clock.outlive_codes()
+    await call(phone, CONFIRM, {"id": codes["id"]})
+    await browser(town, owner, app.code())
+
+
+async def test_whoever_has_the_app_but_no_recovery_codes_is_still_asked_again(town: Town, clock: Clock) -> None:
+    owner, app = await protected(town, clock)
+    for code in app.recovery_codes:
+        await browser(town, owner, code)
+    owner.api.ask_second_step = app.ask
+    await call(owner, CODES)
+    owner.api.ask_second_step = None
+    clock.outlive_codes()
+    assert await refusal(call(owner, CODES)) == "SecondStepNeeded"
+
+
+async def test_a_last_code_that_another_login_uses_does_not_open_a_forgotten_browser(town: Town, clock: Clock) -> None:
+    owner, app = await protected(town, clock)
+    for code in app.recovery_codes[:-1]:
+        forgotten = await browser(town, owner, code)
+    await call(forgotten, CODES)
+    clock.outlive_codes()
+    await browser(town, owner, app.recovery_codes[-1])
+    assert await refusal(call(forgotten, CODES)) == "SecondStepNeeded"
 
 
 async def test_changing_it_asks_unless_a_recovery_code_has_just_signed_in(town, clock):
