@@ -197,6 +197,7 @@ class SecondStepRoutes(AccountRoutes):
         else:
             await self._accounts.require_fresh(req, refresh_token)
         app = PendingApp(new_secret(), account.recovery_codes_at, is_last_resort)
+        await self._pending.discard(req.context.bearer.login)  # Codes that wait would be resumed in place of the app.
         await self._pending.save(req.context.bearer.login, app)
         return app
 

@@ -299,3 +299,11 @@ async def test_a_stale_tab_cannot_confirm_other_codes_than_it_shows(town, clock)
     assert (await call(owner, CODES))["recovery_codes"] != stale["recovery_codes"]
     assert await refusal(call(owner, CONFIRM, {"id": stale["id"]})) == "CodeExpired"
     await browser(town, owner, app.recovery_codes[0])
+
+
+async def test_a_move_that_a_stale_tab_begins_takes_the_place_of_waiting_codes(town: Town, clock: Clock) -> None:
+    owner, app = await protected(town, clock)
+    owner.api.ask_second_step = app.ask
+    await call(owner, CODES)
+    await call(owner, f"{PATH}/setup")
+    assert (await owner.api.ask("GET", "/api/auth/security")).json()["pending"] == "app"
