@@ -237,8 +237,15 @@ export class Account {
         const answer = encodeURI((await this.askSecondStep(code ? error : undefined))?.replace(/\s/g, "") ?? "");
         if (!answer || answer === code) throw error;
         code = answer;
+        this.#forgetCodesLeft();
       }
     }
+  }
+
+  /** Another code may make the sign-in's count of recovery codes untrue. @returns {void} */
+  #forgetCodesLeft() {
+    const login = this.keep.load();
+    if (login?.recoveryCodesLeft !== undefined) this.keep.save({ ...login, recoveryCodesLeft: undefined });
   }
 
   async #sendSignedIn(method, path, body, more, options) {
