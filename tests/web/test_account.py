@@ -6,13 +6,14 @@ from playwright.async_api import expect
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64
 from tests.stories.people import confirm, look, press, says
-from tests.support.api.accounts import NEW, create, organiser, script
+from tests.support.api.accounts import NEW, begun, create, organiser, post, script
 from tests.support.api.second_step import App, Clock, set_up_app
 from tests.support.pages.booth import sign_in
 from tests.support.pages.public import made
 from tests.support.town import FRUIT, PASSWORD, refusal
 from tests.support.waiting import PATIENCE_S
 from tests.web.console import signed_in
+from tests.web.shots import Pages
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -269,3 +270,29 @@ async def test_the_console_in_a_file_asks_for_the_second_step_and_shows_a_result
         await give_second_step(page, app.code())
         await says(page, FRUIT.text, "More actions")
         await look(page, "result-in-a-file")
+
+
+@pytest.mark.extended
+async def test_a_stale_tab_does_not_discard_a_move_that_has_taken_the_last_code(pages: Pages, clock: Clock) -> None:
+    town = pages.town
+    owner, _ = await organiser(town)
+    lost = await set_up_app(owner, clock)
+    for code in lost.recovery_codes[2:]:
+        await post(town, 0, "otp/verify", await begun(town, "code", owner.email), Second_Step=code)
+    async with pages.at(ACCOUNT) as page:
+        await sign_in(page, town, owner.email)
+        await give_second_step(page, lost.recovery_codes[0])
+        await press(page, "Move to a new phone")
+        await expect(page.locator("#app-secret")).to_be_visible()
+        await page.keyboard.press("Escape")
+        stale_tab = await page.context.new_page()
+        await stale_tab.goto(pages.url + ACCOUNT)
+        await says(stale_tab, "You have 1 recovery code left", "Discard it")
+        clock.outlive_codes()
+        await press(page, "Finish this")
+        await give_second_step(page, lost.recovery_codes[1])
+        await says(page, "You have 0 recovery codes left")
+        await press(stale_tab, "Discard it")
+        await says(stale_tab, "You have 0 recovery codes left")
+        assert "Finish this" in await stale_tab.inner_text("main")
+        await scan(page, clock)

@@ -72,11 +72,15 @@ export class SecondStepSection {
       <div class="actions">${button(t("account.pending.resume"), { kind: "main", onClick })} ${this.#discardButton()}</div>`;
   }
 
-  /** Whoever has used her last recovery code may be unable to begin again. */
+  /** Whoever has used her last recovery code may be unable to begin again. @returns {boolean} */
+  get #mayDiscard() {
+    const { security } = this.#screen;
+    return !security.has_second_step || security.recovery_codes_left > 0;
+  }
+
   #discardButton() {
-    const { desk, security } = this.#screen;
-    if (security.has_second_step && !security.recovery_codes_left) return nothing;
-    return linkButton(t("account.pending.discard"), () => desk.try(() => this.#discard()));
+    if (!this.#mayDiscard) return nothing;
+    return linkButton(t("account.pending.discard"), () => this.#screen.desk.try(() => this.#discard()));
   }
 
   /** Asks first whether the change still waits, so that a stale tab does not begin another in its name. */
@@ -88,7 +92,9 @@ export class SecondStepSection {
   }
 
   async #discard() {
-    const { pending } = await api.get("/api/auth/security");
+    await this.#screen.load();
+    const { pending } = this.#screen.security;
+    if (pending && !this.#mayDiscard) return; // Another tab has used the last code.
     await api.ask("DELETE", `${PATH}/pending`);
     await this.#leaveCodes(pending ? t("account.pending.discarded") : "");
     if (!pending) throw new Stopped(t("account.codes.outdated"));
