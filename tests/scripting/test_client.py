@@ -263,6 +263,7 @@ def test_a_call_that_cannot_work_says_why(town, club, tmp_path, monkeypatch):
         "wallet=": lambda: club.vote("A" * 22, ["Pear"]),
         "22 characters": lambda: club.results("Lunch"),
         "/api/": lambda: club.request("GET", "/elections"),
+        "path has a space": lambda: club.request("GET", "/api/elections/Election(id='A', status='open')"),
         "a list": lambda: club.add_voters("A" * 22, "ada@example.org"),
         "personal link": lambda: club.sign_in_with_link("A" * 22),
     }.items():
