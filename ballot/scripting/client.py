@@ -237,8 +237,8 @@ class Ballot:
         method = text("method", method).upper()
         if not text("path", path).startswith("/api/"):
             raise ValueError("a route's path begins with /api/")
-        if " " in path:
-            raise ValueError(f"path has a space: write it as %20, and name an election by its id, in {path!r}")
+        if " " in path.partition("?")[0]:
+            raise ValueError(f"path has a space before its query: name an election by its id, in {path!r}")
         if method == "GET":
             path = with_query(path, body or {})
         content = None if method == "GET" else _content(body)
