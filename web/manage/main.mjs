@@ -191,7 +191,8 @@ function view() {
 function recoveryNote(layout = "") {
   const count = api.keep.load()?.recoveryCodesLeft;
   if (count === undefined || location.hash === ACCOUNT) return nothing;
-  const text = html`${t("account.app.left", { count })} <a href=${ACCOUNT}>${t("account.app.replace")}</a>`;
+  const urgency = count ? "" : t("account.recovered.last");
+  const text = html`${t("account.app.left", { count })} ${urgency} <a href=${ACCOUNT}>${t("account.app.replace")}</a>`;
   return html`<div class=${layout}>${notice({ kind: "warn", title: t("account.recovered"), text })}</div>`;
 }
 
