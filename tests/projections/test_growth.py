@@ -176,6 +176,7 @@ QUESTIONS: dict[str, Callable[[Connection], Awaitable[object]]] = {
     "turnout": lambda line: queries.turnout(line, TAGS[0][:16], 1, VOTERS),
     "entries": lambda line: queries.entries(line, 1, VOTERS, 1 << 20),
     "counts": lambda line: mail_views.counts(line, TAGS[0][:16]),
+    "sent_earlier": lambda line: mail_views.sent_earlier(line, TAGS[0][:16]),
     "page": lambda line: mail_views.page(line, TAGS[0][:16], None, None, (b"", ""), 100),
     "page of the lost": lambda line: mail_views.page(line, TAGS[0][:16], None, "bounced", (b"", ""), 50),
     "failed": lambda line: mail_views.failed(line, TAGS[0][:16], "reminder"),
