@@ -1,7 +1,7 @@
 // @ts-check
 // Checks a frontend's arguments before anything is sent. Each error names its argument, and never repeats a secret.
 
-/** @typedef {string | {id: string}} ElectionName An election's id, or an election that the client has returned. */
+/** @import { ElectionName } from "./client.mjs" */
 
 /** @param {string} name @param {string} expectation @param {unknown} value */
 const wrongType = (name, expectation, value) =>

@@ -40,7 +40,7 @@ export { NoAnswer, Refused, UnconfirmedRecovery, Untrusted };
  *   votes are in ascending order, as in `[0, 0, 2]`, and party lists are numbered after the options.
  * @typedef {Answers[number] | string | Record<string, number | string>} Answer Such a list, or names: `"Pear"`,
  *   `["Pear", "Apple"]`, `{Pear: 5}` or `"+Written Name"`. Within a list, a written name needs no `+`.
- * @typedef {import("./arguments.mjs").ElectionName} ElectionName
+ * @typedef {string | {id: string}} ElectionName An election's id, or an election that the client has returned.
  * @typedef {import("#api").Schemas["ElectionView"]} Election
  * @typedef {import("#api").Schemas["ElectionList"]["elections"][number]} ListedElection
  * @typedef {import("#api").Schemas["ElectorView"]} Voter
