@@ -66,6 +66,7 @@ from .routes import (
     rulings,
     second_step,
     secrecy,
+    sittings,
     tidying,
     trustees,
     voters,
@@ -90,7 +91,7 @@ ROUTES: tuple[type[Routes], ...] = (
     *(results.Results, results.Turnout),
     *(events.ElectionEvents, pages.Nodes, ledger_events.Events, ledger.Log, ledger.Export, ledger.StateDigest),
     *(confirmations.Openings, ledger.Witnesses, diag.Diagnosis, metrics.Metrics, diag.Drills, local.Local),
-    *(meetings.Meetings, agenda.Agendas, attendance.Attendances, live.Live, minutes.Minutes),
+    *(meetings.Meetings, sittings.Sittings, agenda.Agendas, attendance.Attendances, live.Live, minutes.Minutes),
     *(paper.PaperVotes, proxies.CommitteeProxies, own_proxies.OwnProxies, directed_proxies.DirectedProxies),
     *(
         copies.Copies,

@@ -28,9 +28,9 @@ from ..projections.db.lease import Lease
 from ..projections.db.private import PrivateReader
 from ..projections.db.rows import Connection
 from ..projections.elections import queries
+from ..projections.elections.drafts import read_documents, read_drafts
 from ..projections.engine.upkeep import CHECK_TABLES
 from ..projections.results.ballot_sources import with_ballot
-from ..voting.candidacies.sources import BallotSources
 from ..voting.commands import Command, encode_command
 from ..voting.definitions.definition import Definition, decode_definition
 from ..voting.drafts.documents import decode_draft
@@ -151,28 +151,14 @@ class Services:
     async def documents(
         self, connection: Connection, rows: Sequence[queries.ElectionRow]
     ) -> dict[bytes, tuple[bytes, bytes]]:
-        """(document, salt) of each election's newest draft, by its id. The salt proves it. Both are empty if erased."""
-        entries = await self.private.entries(connection, (row.draft_at or 0 for row in rows if row.draft is None))
-        hidden = {index: (entry.private or b"", entry.salt) for index, entry in entries.items()}
-        return {
-            row.election: hidden.get(row.draft_at or 0, (b"", b"")) if row.draft is None else (row.draft, b"")
-            for row in rows
-        }
+        return await read_documents(connection, self.private, rows)
 
     async def draft(self, connection: Connection, row: queries.ElectionRow) -> ElectionDraft:
         stored = decode_draft((await self.documents(connection, [row]))[row.election][0])
         return await with_ballot(connection, self.private, row, stored)
 
     async def drafts(self, connection: Connection, rows: Sequence[queries.ElectionRow]) -> dict[bytes, ElectionDraft]:
-        """Reads the drafts of a meeting's votes, and their common sources only once."""
-        documents = await self.documents(connection, rows)
-        sources: dict[bytes, BallotSources] = {}
-        return {
-            row.election: await with_ballot(
-                connection, self.private, row, decode_draft(documents[row.election][0]), sources
-            )
-            for row in rows
-        }
+        return await read_drafts(connection, self.private, rows)
 
     async def _branding(self) -> Branding:
         """For mail, which is written after its request was answered."""

@@ -1,6 +1,7 @@
 """The chair of a meeting. Its members, trustees and committee are those of a draft with its id: see `Organiser`."""
 
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 from typing import Any
 
 from ..ledger.format.base64url import b64, unb64
@@ -87,6 +88,17 @@ class Chair:
 
     async def resume(self) -> dict[str, Any]:
         return await self._ask("POST", "/resume", {})
+
+    async def call_sitting(
+        self, number: int, quorum: int | str | None, *, opens_at: datetime | None = None, place: str = ""
+    ) -> dict[str, Any]:
+        """Calls or corrects a later sitting, from 2. If `quorum` is None, those present are one."""
+        fields = {"quorum": quorum, "opens_at": opens_at and opens_at.isoformat(), "place": place}
+        return await self._ask("PUT", f"/sittings/{number}", fields)
+
+    async def notice(self) -> dict[str, Any]:
+        """Returns what an invitation says now: {sitting, opens_at, place, chair, needed, items, ...}."""
+        return await self._ask("GET", "/notice")
 
     async def end(self) -> dict[str, Any]:
         return await self._ask("POST", "/end", {})

@@ -10,11 +10,11 @@ from babel.dates import format_date, get_datetime_format, get_timezone_name
 from ..reports.catalogue import LOCALES, catalogue
 from ..reports.record import ResultRecord
 from ..reports.wording import option_names
-from ..voting.definitions.moment import to_time, zone_of
+from ..voting.definitions.moment import from_time, to_time, zone_of
 from ..voting.drafts.draft import ElectionDraft
 from ..voting.election.branding import NO_BRANDING, Branding
 from ..voting.further_rounds.lone_candidate import is_yes_no
-from ..voting.meetings.agenda import NO_AGENDA, Agenda
+from ..voting.meetings.notice import MeetingNotice
 from ..voting.scheme import DEFAULT_SCHEME, scheme_named
 from .letter import ANYBODY, Addressee, Kind, Language, Letter, Letterhead, letter, placeholders, word
 from .results import OtherOffice, result_paragraphs
@@ -54,8 +54,7 @@ class Occasion(NamedTuple):
     branding: Branding = NO_BRANDING
     withdrawn: Sequence[str] = ()  # The names of candidates,
     reinstated: Sequence[str] = ()  # also of those who stand again.
-    agenda: Agenda = NO_AGENDA  # Of a meeting,
-    items: Sequence[str] = ()  # and the titles of its items and votes, each with its wording below.
+    meeting: MeetingNotice | None = None
     why: str = ""  # It was cancelled.
     positions: Sequence[str] = ()  # For which members may nominate.
     other_offices: Sequence[OtherOffice] = ()
@@ -68,16 +67,12 @@ class Occasion(NamedTuple):
         """What the election gives to a letter of this kind."""
         draft, zone = self.draft, zone_of(self.draft.time_zone or "UTC")
         by_hand = word("by_hand", language)
-        numbered = [f"{number}. {title}" for number, title in enumerate(self.items, 1) if title]
         named = [word("named_meeting" if self.is_meeting else "named", language)] if draft.is_named else []
         # Such a vote is confirmed after its first step, because no server knows whose ballot arrives.
         has_two_steps = bool(scheme_named(draft.scheme or DEFAULT_SCHEME).reserving_kinds)
         known = {
             "link": f"{self.site}/{self.page or PAGES.get(kind, 'vote')}/#{self.id}",
             "description": "\n\n".join(filter(None, [*self._further_round(language), draft.description, *named])),
-            "place": self.agenda.place,
-            "chair": self.agenda.chair,
-            "agenda": "\n".join([word("agenda", language), *numbered]) if numbered else "",
             "proxies": self._proxies(kind, language),
             "notice": "\n\n".join(self._notices(language)),
             "reason": self.reason,
@@ -91,6 +86,7 @@ class Occasion(NamedTuple):
             "positions": "\n".join(self.positions),
             "outcome": "\n\n".join([*self._result(kind, language), *([] if kind == "conclusion" else named)]),
         }
+        known |= _meeting_values(self.meeting or MeetingNotice(), zone, language) if kind == "meeting" else {}
         return {name: value for name, value in known.items() if name in placeholders(kind, language)}
 
     def _result(self, kind: Kind, language: Language) -> Iterator[str]:
@@ -139,6 +135,27 @@ class Occasion(NamedTuple):
         language = language or self.draft.language
         kind = "meeting" if self.is_meeting and kind == "invitation" else kind
         return letter(kind, language, letterhead(self.draft, self.branding), to, **self.values(kind, language), **more)
+
+
+def _meeting_values(notice: MeetingNotice, zone: tzinfo, language: Language) -> dict[str, str]:
+    items = [item.line for item in notice.items]
+    heading = word("open_business" if notice.was_adjourned else "agenda", language)
+    return {
+        "begins": moment(from_time(notice.opens_at), zone, language),
+        "place": notice.place,
+        "chair": notice.chair,
+        "quorum": quorum_sentence(notice, language),
+        "agenda": "\n".join([heading, *items]) if items else "",
+    }
+
+
+def quorum_sentence(notice: MeetingNotice, language: Language) -> str:
+    """States the quorum of a later sitting. That of the first follows from the rules, and is not announced."""
+    if notice.sitting == 1:
+        return ""
+    if notice.needed is None:
+        return word("quorum_present", language)
+    return word(f"quorum_{notice.quorum_by}", language, count=catalogue(language).number(notice.needed))
 
 
 def letterhead(draft: ElectionDraft, branding: Branding = NO_BRANDING) -> Letterhead:

@@ -48,6 +48,7 @@ from .election.roll_edits import EditRoll, VoterEdit
 from .election.rulings import MakeRuling, RuleOnUnopposed, TakeRulingBack, TakeUnopposedRulingBack
 from .election.second_step import DisableSecondStep, EnableSecondStep, RenewRecoveryCodes, UseRecoveryCode
 from .election.show_of_hands import OpenByHand, TickBatch
+from .election.sittings import CallSitting
 from .election.tellers import AppointTeller
 from .election.trustees import InviteTrustee, WithdrawTrustee
 from .election.unopposed import DeclareUnopposed, DropUnopposed

@@ -63,6 +63,7 @@ class Redactor:
         return replace(
             agenda,
             place=redact(agenda.place),
+            places=tuple((sitting, redact(place)) for sitting, place in agenda.places),
             chair=redact(agenda.chair),
             minute_taker=redact(agenda.minute_taker),
             items=tuple(map(self._item, agenda.items)),

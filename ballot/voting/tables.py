@@ -522,6 +522,17 @@ class MeetingProgress(TableRow, frozen=True):
     vote_opened_at: int = 0  # The newest one.
 
 
+@table("sittings", Scope.RULES)
+class Sitting(TableRow, frozen=True):
+    """A later sitting of a meeting. `at` and `called_us` are those of the entry that called or last corrected it."""
+
+    election: bytes
+    number: int
+    quorum: str = ""
+    opens_us: int = 0
+    called_us: int = 0
+
+
 @table("open_votes", Scope.RULES)
 class OpenVote(TableRow, frozen=True):
     """There is a row only while a vote of this meeting is open."""

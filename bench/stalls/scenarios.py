@@ -279,7 +279,9 @@ class Club:
         await act("declareElected", election=unopposed["id"])
         self.values["election"] = meeting
         await act.read(MEETING)
-        await act.each("adjournMeeting resumeMeeting endMeeting minutesDocument")
+        await act("adjournMeeting")
+        await act("callSitting", number=2)
+        await act.each("meetingNotice resumeMeeting endMeeting minutesDocument")
         await act("cancelElection", election=(await act("copyMeeting"))["id"])
 
     async def with_codes(self) -> None:

@@ -19,6 +19,7 @@ from ..signin.tokens import Bearer
 from ..views.attendance import MarkedView
 from ..views.meetings import settings_of
 from .member_lookup import chosen_elector
+from .sittings import note_finished_items
 
 MARKS_AT_ONCE = 50
 
@@ -81,6 +82,9 @@ async def adjourn_meeting(services: Services, req: Request, user: bytes, electio
 async def resume_meeting(services: Services, req: Request, user: bytes, election: bytes) -> None:
     await services.ask(own_meeting, election, user)
     await _clear_the_room(services, user, election)
+    meeting = await services.ask(meeting_row, election)
+    if meeting.awaits_sitting:  # The minutes of the sitting before may have been written since it was called.
+        await note_finished_items(services, user, meeting)
     await services.record(c.AdjournMeeting(derive_id(req, user), election, user, False))
 
 

@@ -7,6 +7,7 @@ from falcon.asgi import Request
 
 from ...ledger.format.base64url import b64
 from ...projections.elections import queries
+from ...projections.meetings.open_business import open_business_of
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.drafts.questions.as_contests import contests_of
 from ...voting.vote_links import by_election_id
@@ -15,7 +16,6 @@ from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import known_election, meeting_row, own_meeting
 from .meetings import add_to_agenda
-from .open_business import open_business_of
 
 
 class VacancyLink(Input, frozen=True):
@@ -40,7 +40,7 @@ async def add_by_election(
 
 async def _require_vacant(services: Services, meeting: bytes, link: VacancyLink) -> None:
     """Catches a mistake or a stale tab. The link only affects how seats are reported, and never who holds them."""
-    business = await services.ask(open_business_of, services, await services.ask(meeting_row, meeting))
+    business = await services.ask(open_business_of, services.private, await services.ask(meeting_row, meeting))
     if not any((vacancy.vote, vacancy.question) == (b64(link.vote), link.question) for vacancy in business.vacancies):
         raise Refused("BadAgenda", "no seat is vacant there, or it has a by-election already", cause="not_vacant")
     item = await services.ask(known_election, bytes(link.vote))

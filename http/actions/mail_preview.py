@@ -25,7 +25,7 @@ from ...projections.mail import mail_views
 from ...projections.mail.call_mail import CALL_KINDS, with_call
 from ...projections.mail.correction_notes import with_corrections
 from ...projections.mail.mail_budget import expected_invitations
-from ...projections.meetings.agenda import announced
+from ...projections.meetings.notice import read_notice
 from ...projections.results.results import with_result
 from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.drafts.draft import ElectionDraft
@@ -61,6 +61,7 @@ Shown = Literal[
     "nominations",
     "nomination_deadline",
     "conclusion",
+    "meeting",
 ]
 Words = Annotated[str, msgspec.Meta(max_length=MOST_LETTERS)]
 
@@ -192,8 +193,9 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
     if kind in CALL_KINDS:
         occasion = await services.ask(with_call, services.private, row, occasion)
     elif row.is_meeting:
-        agenda, items = await services.ask(announced, services.private, election)
-        occasion = occasion._replace(agenda=agenda, items=items)
+        occasion = occasion._replace(meeting=await services.ask(read_notice, services.private, election, draft))
+    elif kind == "meeting":
+        raise Refused("UnknownMail", "this mail is only for a meeting")
     is_meeting = row.is_meeting and kind not in CALL_KINDS
     return _to_anybody(services, occasion._replace(is_meeting=is_meeting, branding=branding), kind)
 

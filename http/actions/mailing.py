@@ -20,7 +20,7 @@ from ...voting import commands as c
 from ...voting.definitions.document import MAX_INTEGER
 from ...voting.definitions.moment import from_time
 from ...voting.election.closing import ElectionCancelled
-from ...voting.election.mail import CONCLUSION, DATES, DECISION, REPEATED, RESULT
+from ...voting.election.mail import CONCLUSION, DATES, DECISION, MEETING_NOTICE, REPEATED, RESULT
 from ...voting.leader.rounds import OpenedRound
 from ..plumbing.limits import Limit
 from ..plumbing.problems import Refused
@@ -98,7 +98,7 @@ async def order_mail(
 ) -> None:
     if kind == RESULT and await is_mailed_result_outdated(services, user, election):
         kind = DECISION
-    if kind in (DATES, DECISION, CONCLUSION):
+    if kind in (DATES, DECISION, CONCLUSION, MEETING_NOTICE):
         await services.ask(own_election, election, user)
         await allow_news(services, resp, election)
     recorded = await services.record(c.OrderMail(derive_id(req, user), election, user, kind, text))

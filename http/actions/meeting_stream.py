@@ -125,7 +125,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
 
 
 class PresenceEvent(Presence, frozen=True):
-    lost_quorum: Annotated[bool, doc("There is no quorum, but there would be with the members who have left.")] = False
+    lost_quorum: Annotated[bool, doc("No quorum, but there would be one with those who left this sitting.")] = False
     changed_at: Annotated[int, doc("The newest entry that changed the list, a proxy or somebody's attendance.")] = 0
     quorum_by: QuorumBy = "heads"
 
@@ -293,7 +293,8 @@ class Watch:
             if meeting.written_at and meeting != self._debated:
                 states["debate"], self._debated = await debate_event(self._services, connection, meeting), meeting
                 agenda = await agenda_at(connection, self._services.private, meeting.written_at)
-                self._items = _checksum([agenda.place, [(item.id, item.title) for item in agenda.items]])
+                titles = [(item.id, item.title) for item in agenda.items]
+                self._items = _checksum([agenda.place, *agenda.places, titles])
         settings = _checksum([draft.attachments or [], draft.proxies or 0])
         states["agenda"] = AgendaEvent(meeting.agenda_at, self._items, settings)
         if meeting.vote and (self._opening is None or self._opening.id != meeting.vote):

@@ -31,10 +31,12 @@ from .earlier_versions import erase_earlier_drafts
 def in_meeting(meeting: ElectionDraft, vote: ElectionDraft) -> ElectionDraft:
     """A vote has its own words, closing time and perhaps ballot scheme.
 
-    All else is the meeting's, which alone has personal links.
+    All else is the meeting's, which alone has personal links. The quorum does not bind a procedural motion.
     """
-    own = ("title", "description", "closes_us", "first_round", "contests", "derived_from", *BALLOT_FIELDS)
+    own = ("title", "description", "closes_us", "first_round", "contests", "derived_from", "procedural", *BALLOT_FIELDS)
     words = {name: getattr(vote, name) for name in own}
+    if vote.procedural:
+        words["needs_quorum"] = UNSET
     has_candidates = any(not traits_of(question.method).is_motion for question in vote.questions)
     if meeting.one_office and (has_candidates or vote.nominees or vote.unopposed or vote.contests):
         words |= {"one_office": vote.one_office or True, "across_meeting": True}

@@ -1,7 +1,7 @@
 """The minutes of a meeting."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Set
 from itertools import chain, product
 
 from msgspec.structs import replace
@@ -36,7 +36,9 @@ from ..views.agenda import AgendaView
 from .business import Business
 from .people import attendance_table, substitute_table
 from .record import MeetingRecord, MinutesRecord, VoteRecord
-from .sheet import MinutesSheet
+from .secrecy import secrecy_paragraph
+from .sheet import Fact, MinutesSheet
+from .sittings import sitting_facts, sitting_numbers
 from .votes import first_rounds_in, note, own_corrections
 
 MOST_ATTENDEES = 100
@@ -60,14 +62,15 @@ class MeetingSheet(MinutesSheet):
     def document(self) -> MinutesDocument:
         words = self.words
         convened = [TextBlock(words("minutes.convened"))] if self.record.remarks.duly_convened else []
+        secrecy = paragraph(*secrecy_paragraph(words, self.record.votes), style="detail")
         body = [
             *self.summary(self._decided(), self._undecided()),
             *self._missed_quorum(),
             *self._elected_nobody(),
             *self.section("minutes.open", self._left_open()),
-            *self.section("minutes.meeting", [self._facts(), *convened]),
+            *self.section("minutes.meeting", [self._facts(), *convened, *secrecy]),
             *self.nominations(),
-            *chain.from_iterable(map(self._item, self._business.agenda)),
+            *self._proceedings(),
             *self.section("minutes.corrected.list", self._changes_of_list()),
         ]
         chair, minute_taker = self._details.chair, self._details.minute_taker
@@ -97,9 +100,11 @@ class MeetingSheet(MinutesSheet):
     def _missed_quorum(self) -> Iterator[Block]:
         """Says so if the meeting never had a quorum. Each vote and each declaration states its own."""
         view = self._meeting.view
-        came = self._meeting.total_attendance
+        sittings = [sitting.presence for sitting in self._meeting.sittings if sitting.span.began_us]
+        came = sittings[-1] if sittings else self._meeting.total_attendance
         items = (*self.record.votes, *self.record.without_vote)
         had_quorum = any(item.presence and item.presence.has_quorum for item in items)
+        had_quorum |= any(sitting.has_quorum is not False for sitting in sittings)
         if view.ended_at and came and came.needed and not came.has_quorum and not had_quorum:
             needed = "minutes.quorum.votes" if view.quorum_by == "weight" else "minutes.quorum.members"
             yield from paragraph(self.words("minutes.inquorate"), self.words(needed, count=came.needed), style="notice")
@@ -191,30 +196,58 @@ class MeetingSheet(MinutesSheet):
         return self.words("minutes.open.unheld_repeat" if self._is_repeat(name) else "minutes.unheld")
 
     def _facts(self) -> FactsBlock:
+        """With several sittings, each states its own place, times and attendance."""
         words, meeting, view = self.words, self._meeting, self._meeting.view
-        members, weight, lost_at = view.presence.members, view.presence.members_weight, view.code_file_lost_at
-        came = {b64(period.id) for period in meeting.periods}
-        present = sum(meeting.weights.get(member, {}).get("", 0) for member in came)
-        in_person = {b64(period.id) for period in meeting.periods if not period.holder}
+        lost_at = view.code_file_lost_at
+        has_one_sitting = not meeting.sittings
+        adjournments = [
+            (key, self.dated(to_time(time_us)))
+            for times in meeting.adjournments
+            for key, time_us in zip(("minutes.adjourned", "minutes.resumed"), times, strict=True)
+        ]
         return self.facts(
-            ("minutes.place", self._details.place),
+            ("minutes.place", self._details.place if has_one_sitting else None),
             ("minutes.began", self.dated(view.began_at)),
-            *(
-                (key, self.dated(to_time(time_us)))
-                for times in meeting.adjournments
-                for key, time_us in zip(("minutes.adjourned", "minutes.resumed"), times, strict=True)
-            ),
+            *(adjournments if has_one_sitting else ()),
             ("minutes.ended", words("minutes.cancelled") if self._is_cancelled else self.dated(view.ended_at)),
             ("minutes.chair", self._details.chair),
             ("minutes.taker", self._details.minute_taker),
             ("minutes.meeting.tellers", ", ".join(meeting.tellers)),
-            ("minutes.attended", self.share(meeting.attended, members)),
-            ("minutes.attended.proxy", words.number(len(came - in_person)) if came - in_person else None),
-            ("minutes.represented", self.share(float(present), weight) if came and weight != members else None),
+            *(self._attendance() if has_one_sitting else ()),
             ("minutes.code_file", words("minutes.code_file.lost", time=self.dated(lost_at)) if lost_at else None),
             self.one_office(),
             self.attachments(),
         )
+
+    def _attendance(self) -> list[Fact]:
+        meeting = self._meeting
+        members, weight = meeting.view.presence.members, meeting.view.presence.members_weight
+        came = {b64(period.id) for period in meeting.periods}
+        present = sum(meeting.weights.get(member, {}).get("", 0) for member in came)
+        in_person = {b64(period.id) for period in meeting.periods if not period.holder}
+        return [
+            ("minutes.attended", self.share(meeting.attended, members)),
+            ("minutes.attended.proxy", self.words.number(len(came - in_person)) if came - in_person else None),
+            ("minutes.represented", self.share(float(present), weight) if came and weight != members else None),
+        ]
+
+    def _proceedings(self) -> Iterator[Block]:
+        """Tells the business in the agenda's order. With several sittings, each has the part that it dealt with."""
+        meeting = self._meeting
+        if not meeting.sittings:
+            yield from chain.from_iterable(map(self._item, self._business.agenda))
+            return
+        sittings = sitting_numbers(self.record, meeting)
+        begun_items = set()
+        for attendance in meeting.sittings:
+            number = attendance.span.sitting.number
+            yield HeadingBlock(self.words("minutes.sitting", number=number))
+            yield sitting_facts(self, meeting, attendance)
+            for item in self._business.agenda:
+                parts = {name for name, _ in item.parts if sittings.get(name, len(meeting.sittings)) == number}
+                if parts:
+                    yield from self._item(item, parts, is_continued=item.id in begun_items)
+                    begun_items.add(item.id)
 
     def _heading(self, name: str) -> str:
         """A title such as "TOP 3 Fees" has its number already."""
@@ -222,10 +255,17 @@ class MeetingSheet(MinutesSheet):
         is_numbered = re.match(rf"(\w{{1,6}}\.? ?)?(?<!\d){re.escape(number)}(?![\d.,]\d)\b", title)
         return title if is_numbered else f"{number}{'' if '.' in number else '.'} {title}"
 
-    def _item(self, numbered: NumberedItem) -> Iterator[Block]:
-        yield HeadingBlock(self._heading(numbered.id), is_item=True)
-        yield from self._introduction(numbered.id)
+    def _item(
+        self, numbered: NumberedItem, parts: Set[str] | None = None, *, is_continued: bool = False
+    ) -> Iterator[Block]:
+        """Tells an item, or only these `parts` of it."""
+        heading = self._heading(numbered.id)
+        yield HeadingBlock(self.words("minutes.continued", title=heading) if is_continued else heading, is_item=True)
+        if parts is None or numbered.id in parts:
+            yield from self._introduction(numbered.id)
         for place, (name, number) in enumerate(numbered.parts):
+            if parts is not None and name not in parts:
+                continue
             if name != numbered.id:
                 yield HeadingBlock(self._heading(name), 2)
                 yield from self._introduction(name)

@@ -14,7 +14,9 @@ from ...projections.elections.related import conclusion_times
 from ...projections.elections.remarks import newest_remarks
 from ...projections.meetings import agenda, meetings
 from ...projections.meetings.lineage import read_lineage
-from ...projections.meetings.past_presence import presence_at_declarations
+from ...projections.meetings.open_business import open_business_of
+from ...projections.meetings.past_presence import SittingAttendance, attendance_by_sitting, presence_at_declarations
+from ...projections.meetings.sittings import read_adjournments
 from ...projections.results import decisions
 from ...projections.results.decisions import rulings_of
 from ...projections.roll import franchises, paper
@@ -34,7 +36,6 @@ from ...voting.seating.decision import Decision
 from ...voting.seating.decision_types import DEPARTURES
 from ...voting.vote_links import Lineage
 from ...voting.weight import Weight
-from ..actions.open_business import open_business_of
 from ..actions.proxies import committee_proxy_list
 from ..actions.scheme import PublicVote, actions_of
 from ..plumbing.problems import Refused
@@ -90,7 +91,7 @@ class MeetingRecord:
     `weights` has each member's weight in every vote that they were entitled to, and under "" that on the list.
     `names` has those of the members who came, by their email addresses. `newest` has corrected members' ids.
     `left_open` is the business that was still due when the meeting ended. `departures` are those from unopposed items
-    that then started again with new candidates.
+    that then started again with new candidates. `sittings` is empty unless there were several.
     """
 
     view: MeetingView
@@ -111,6 +112,7 @@ class MeetingRecord:
     total_attendance: Presence | None = None
     left_open: Sequence[BusinessEntry] = ()
     is_list_erased: bool = False
+    sittings: Sequence[SittingAttendance] = ()
     departures: Mapping[str, Sequence[RulingView]] = field(default_factory=dict)
 
 
@@ -218,14 +220,16 @@ async def _vote(services: Services, user: bytes, election: bytes) -> VoteRecord:
 
 async def _meeting(services: Services, req: Request, user: bytes, election: bytes) -> MinutesRecord:
     minutes = await minutes_view(services, req, user, election)
-    view, adjournments = minutes.meeting, await services.ask(agenda.adjournments, election)
+    view, adjournments = minutes.meeting, await services.ask(read_adjournments, election)
     stored = await services.ask(meeting_row, election)
     written = await services.ask(agenda.agenda_at, services.private, stored.written_at)
     came = await services.ask(total_attendance, stored)
     lineage = await services.ask(read_lineage, election)
     meeting = MeetingRecord(view, minutes.attended, lineage, written, adjournments=adjournments, total_attendance=came)
+    if stored.later_sittings:
+        meeting = replace(meeting, sittings=await services.ask(attendance_by_sitting, stored))
     if view.ended_at:
-        meeting = replace(meeting, left_open=(await services.ask(open_business_of, services, stored)).entries)
+        meeting = replace(meeting, left_open=(await services.ask(open_business_of, services.private, stored)).entries)
     shown = {vote.id: vote for vote in view.votes}
     restarted = [bytes(vote.id) for vote in view.votes if not vote.eid and lineage.later_attempts(bytes(vote.id))]
     meeting = replace(meeting, departures={b64(item): await _departures(services, item) for item in restarted})

@@ -36,7 +36,8 @@ from .offices import keeps_one_office
 from .people import proxy_table, removal_table
 from .record import MinutesRecord, VoteRecord
 from .roll_calls import NamedQuestion, roll_call_tables
-from .votes import VoteWriter, first_rounds_in, is_show_of_hands, note, own_corrections
+from .secrecy import is_show_of_hands
+from .votes import VoteWriter, first_rounds_in, note, own_corrections
 
 ONLY_KEY = {"e.mixnet": "minutes.trust.only_key"}
 """The messages that differ if one person holds the only key."""

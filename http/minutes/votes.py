@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import datetime
+from itertools import takewhile
 
 from babel.dates import format_date, get_timezone_name
 from msgspec.structs import replace
@@ -19,7 +20,6 @@ from ...reports.statements.minutes import interim_statement, is_explanation, tab
 from ...reports.statements.model import ResultStatement, only
 from ...reports.statements.rounds import as_withdrawal
 from ...reports.wording import lines_of, worded
-from ...voting.anonymity import Exposure
 from ...voting.definitions.moment import from_time, zone_of
 from ...voting.scheme import is_named_vote
 from ...voting.seating.decision_types import Decision
@@ -27,6 +27,7 @@ from ..views.corrections import CorrectionView
 from .counts import own_count, round_number, seating_recount, seating_report
 from .people import exclusion_table
 from .record import MinutesRecord, VoteRecord
+from .secrecy import exposure_of, secrecy_sentence, slips_in
 
 HAND_OVERS = ("handed_over", "passed_on")
 
@@ -90,14 +91,11 @@ class VoteWriter:
 
     def secrecy(self, vote: VoteRecord) -> str:
         words, results = self.words, vote.results
-        if is_show_of_hands(vote):
-            return words("minutes.hands")
+        if vote.election.meeting:
+            return secrecy_sentence(words, vote) or ("" if self.record.meeting else words("minutes.secret"))
         if is_named_vote(vote.election.scheme):
             return words("minutes.named")
-        has_hands = vote.election.meeting and results.accounting.on_paper > slips_in(vote)
-        key = "minutes.secret.hands" if has_hands else "minutes.secret"
-        offline = slips_in(vote) if vote.election.meeting else results.accounting.on_paper
-        ballots = results.accounting.cast + offline
+        ballots = results.accounting.cast + results.accounting.on_paper
         few, alone = (min(count, ballots) for count in exposure_of(vote))  # Those include unfinished votes.
         exposed = {
             "minutes.alone": alone,
@@ -105,11 +103,9 @@ class VoteWriter:
             "minutes.paper.exposed": results.paper.exposed if results.paper else 0,
         }
         exceptions = [words(cause, count=count) for cause, count in exposed.items() if count]
-        is_nobodys_secret = 0 < ballots <= sum(exposed.values())
-        if key == "minutes.secret" and (exceptions or results.poll.exposed_by_reentry):
-            key = "minutes.secret.form"
-        if is_nobodys_secret:
-            return " ".join([words("minutes.hands.open"), *exceptions] if key == "minutes.secret.hands" else exceptions)
+        if 0 < ballots <= sum(exposed.values()):
+            return " ".join(exceptions)
+        key = "minutes.secret.form" if exceptions or results.poll.exposed_by_reentry else "minutes.secret"
         return " ".join([words(key), *exceptions])
 
     def circumstances(self, vote: VoteRecord) -> Iterator[Block]:
@@ -121,7 +117,7 @@ class VoteWriter:
             sentences = [
                 self.secrecy(vote),
                 words("minutes.took_part", share=self.took_part(vote)),
-                self._quorate(vote),
+                self._quorate(vote) or self._why_unbound(vote),
             ]
         else:
             sentences = [self.participation(vote), self.papers_included(vote), self.secrecy(vote)]
@@ -134,6 +130,17 @@ class VoteWriter:
 
     def _quorate(self, vote: VoteRecord) -> str:
         return self.words("minutes.quorate") if vote.presence and vote.presence.has_quorum else ""
+
+    def _why_unbound(self, vote: VoteRecord) -> str:
+        """Explains why a vote counts although its sitting had no quorum."""
+        election = vote.election
+        if not vote.presence or vote.presence.has_quorum is not False or election.needs_quorum or vote.results.annulled:
+            return ""
+        if election.procedural:
+            return self.words("minutes.unbound.procedural")
+        earlier_votes = takewhile(lambda other: other.id != vote.id, self.record.votes)
+        was_lifted = any(other.election.needs_quorum for other in earlier_votes)
+        return self.words("minutes.unbound.lifted" if was_lifted else "minutes.unbound")
 
     def participation(self, vote: VoteRecord) -> str:
         """When a vote was held, who was there, and who took part."""
@@ -313,16 +320,6 @@ def note(text: str) -> list[Block]:
     return [TextBlock(text, verbatim=True)] if text else []
 
 
-def slips_in(vote: VoteRecord) -> int:
-    return vote.results.paper.slips if vote.results.paper else 0
-
-
-def is_show_of_hands(vote: VoteRecord) -> bool:
-    """Tells whether it is a vote of a meeting whose ballots were all by hand."""
-    accounting = vote.results.accounting
-    return bool(vote.election.meeting and accounting.on_paper) and not (accounting.cast or slips_in(vote))
-
-
 def offline_form(vote: VoteRecord) -> str:
     """How those voted who did not vote online. It is part of a message's key."""
     if not vote.election.meeting:
@@ -330,13 +327,6 @@ def offline_form(vote: VoteRecord) -> str:
     if not slips_in(vote):
         return "by_hand"
     return "on_slips" if slips_in(vote) == vote.results.accounting.on_paper else "slips_and_hands"
-
-
-def exposure_of(vote: VoteRecord) -> Exposure:
-    """The online ballots that may not be secret, and a meeting's paper slips."""
-    results = vote.results
-    slips = [warning.ballots for warning in results.secrecy if warning.cause == "paper" and vote.election.meeting]
-    return Exposure(results.exposed + sum(slips), results.alone + slips.count(1))
 
 
 def first_rounds_in(vote: VoteRecord) -> list[int]:

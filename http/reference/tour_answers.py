@@ -76,6 +76,7 @@ _DRAFT: Example = {
     "personal_links": False,
     "one_office": False,
     "needs_quorum": False,
+    "procedural": False,
     "paper": False,
     "proxies": 0,
     "time_zone": None,

@@ -22,12 +22,13 @@ Cursor = Annotated[str, matching(b64_pattern(), "what `next` said on the page be
 
 class MailBody(Input, frozen=True):
     kind: Annotated[
-        Literal["invitation", "reminder", "result", "dates", "cancellation", "conclusion"],
+        Literal["invitation", "reminder", "result", "dates", "cancellation", "conclusion", "meeting"],
         doc(
             "`invitation` goes to voters who have none yet, `reminder` to those who have not begun to vote, and "
             "`result` to everybody after the count. `dates` tells everybody when voting opens and closes now, and "
             "`cancellation` tells those who were not told yet. `conclusion` tells everybody the result of an "
-            "election that was concluded without a vote, as it stands now."
+            "election that was concluded without a vote, as it stands now. `meeting` invites everybody to a meeting "
+            "again, with its newest sitting, and after an adjournment with only its open business."
         ),
     ]
     reason: Annotated[

@@ -177,4 +177,5 @@ async def presence_for(connection: Connection, user: bytes, election: bytes) -> 
         raise Refused("UnknownMeeting", "this is no vote of a meeting")
     meeting = await meeting_row(connection, vote.meeting)
     entitled, members = await headcount_for(connection, vote.meeting, election)
-    return presence(entitled, members, meeting.quorum, meeting.quorum_by)
+    quorum = meeting.quorum_at(vote.opened_at) if vote.opened_at else meeting.quorum_in_force
+    return presence(entitled, members, quorum, meeting.quorum_by)

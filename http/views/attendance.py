@@ -8,7 +8,8 @@ from typing import Annotated
 import msgspec
 
 from ...ledger.turns import in_turns
-from ...projections.meetings import agenda, attendance, meetings
+from ...projections.meetings import attendance, meetings
+from ...projections.meetings.sittings import read_adjournments
 from ...voting.definitions.moment import to_time
 from ...voting.election.addresses import NOBODY
 from ...voting.meetings.attendance import Period, periods
@@ -71,7 +72,7 @@ async def period_list(services: Services, user: bytes, election: bytes) -> Perio
     async with services.reading() as connection:
         await own_meeting(connection, election, user)
         steps = await attendance.steps(connection, election)
-        adjournments = await agenda.adjournments(connection, election)
+        adjournments = await read_adjournments(connection, election)
 
     def began_while_adjourned(period: Period) -> bool:
         """An adjournment marks the members as gone one by one, so a holder may outlast the giver by a moment."""

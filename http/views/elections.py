@@ -162,6 +162,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     personal_links: PersonalLinks
     one_office: OneOfficeEach
     needs_quorum: NeedsQuorum
+    procedural: Annotated[bool, doc("It is a motion of a meeting that is decided even without a quorum.")]
     paper: AllowsPaper
     proxies: Annotated[int, doc("How many proxies one member may hold.")]
     time_zone: Annotated[str | None, doc("Mails give times in it.")]
@@ -263,6 +264,7 @@ def _drafted(draft: ElectionDraft) -> dict[str, Any]:
         "nominees": draft.nominees or [],
         "respelled": draft.respelled or [],
         "needs_quorum": bool(draft.needs_quorum),
+        "procedural": bool(draft.procedural),
         "proxies": draft.proxies or 0,
         "time_zone": draft.time_zone or None,
         "first_round": B64(bytes.fromhex(draft.first_round)) if draft.first_round else None,

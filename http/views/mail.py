@@ -28,6 +28,7 @@ Kind = Literal[
     "nomination_deadline",
     "conclusion",
     "resumption",
+    "meeting",
 ]
 KINDS = get_args(Kind)
 State = Literal["queued", "sending", "sent", "deferred", "bounced", "unknown"]

@@ -16,6 +16,8 @@ from ...projections.meetings import meetings
 from ...projections.meetings.agenda import agenda_at, invited_ids
 from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow, State
+from ...projections.meetings.notice import read_notice
+from ...projections.meetings.sittings import read_spans
 from ...projections.roll import proxies
 from ...voting.codes import fingerprint_in
 from ...voting.definitions.moment import to_time
@@ -23,13 +25,24 @@ from ...voting.drafts.calling import QuorumBy
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.drafts.settings import Contact, MailLanguage, OrganisedBy, SignInWay
 from ...voting.election.meetings import agenda_version, quorum_version
+from ...voting.meetings.agenda import Agenda
+from ...voting.meetings.notice import MeetingNotice
 from ...voting.meetings.presence import Presence, presence, read_quorum
 from ...voting.scheme import SchemeName
+from ...voting.tables import Sitting
 from ..plumbing.fields import WayFingerprint
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.permissions import for_login, is_visible, known_election, meeting_row, require_audience, seen_election
+from ..signin.permissions import (
+    for_login,
+    is_visible,
+    known_election,
+    meeting_row,
+    own_meeting,
+    require_audience,
+    seen_election,
+)
 from .agenda import AgendaView, agenda_view
 from .elections import ElectionView, in_brief, views_of
 from .electors import elector_views
@@ -54,6 +67,18 @@ class MeetingStatus(msgspec.Struct, frozen=True):
     ended_at: datetime | None
     code_file_lost_at: Annotated[datetime | None, doc("From then on, votes need no order.")]
     adjourned_at: Annotated[datetime | None, doc("Null unless it is adjourned now. Its `state` stays `running`.")]
+    sitting: Annotated[int, doc("The number of the sitting that was called last, from 1.")]
+    resumes_at: Annotated[datetime | None, doc("While it is adjourned, when its next sitting is announced to begin.")]
+
+
+class SittingView(msgspec.Struct, frozen=True):
+    """A later sitting of a meeting."""
+
+    number: Annotated[int, doc("From 2.")]
+    quorum: Annotated[int | str | None, doc("In the meeting's unit. Null if those present are a quorum.")]
+    opens_at: Annotated[datetime | None, doc("The announced beginning.")]
+    place: Annotated[str | None, doc("Only for the meeting's members, trustees and committee.")]
+    called_at: Annotated[datetime | None, doc("When it was called, or last corrected.")]
 
 
 class VoteTitle(msgspec.Struct, frozen=True):
@@ -69,7 +94,10 @@ class MeetingView(MeetingStatus, frozen=True):
         int | str | None, doc("How many members must be present: a number, or a share of all, like `1/4`.")
     ]
     quorum_by: QuorumBy
-    presence: Presence
+    sittings: Annotated[
+        list[SittingView], doc("The later ones. `quorum`, `opens_at` and the agenda's `place` are those of the first.")
+    ]
+    presence: Annotated[Presence, doc("Under the quorum of the newest sitting.")]
     present: Annotated[
         dict[str, bool], doc("For each of the user's own members who ever came, whether they still are.")
     ]
@@ -108,24 +136,49 @@ async def settings_of(services: Services, connection: Connection, meeting: Meeti
 
 
 def status_of(meeting: MeetingRow, draft: ElectionDraft) -> MeetingStatus:
-    title = draft.title or meeting.title  # The draft is erased with its organiser.
-    words = draft.organised_by, draft.contact, draft.language, draft.way or "mail"
-    adjourned_us = 0 if meeting.is_over else meeting.adjourned_us
-    times = map(to_time, (draft.opens_us, meeting.began_us, meeting.ended_us, meeting.code_file_lost_us, adjourned_us))
+    sitting = meeting.sittings[-1]
     return MeetingStatus(
-        B64(meeting.election), title, meeting.state, *words, fingerprint_in(draft).hex() or None, *times
+        id=B64(meeting.election),
+        title=draft.title or meeting.title,  # The draft is erased with its organiser.
+        state=meeting.state,
+        organised_by=draft.organised_by,
+        contact=draft.contact,
+        language=draft.language,
+        way=draft.way or "mail",
+        fingerprint=fingerprint_in(draft).hex() or None,
+        opens_at=to_time(draft.opens_us),
+        began_at=to_time(meeting.began_us),
+        ended_at=to_time(meeting.ended_us),
+        code_file_lost_at=to_time(meeting.code_file_lost_us),
+        adjourned_at=None if meeting.is_over else to_time(meeting.adjourned_us),
+        sitting=sitting.number,
+        resumes_at=to_time(sitting.opens_us) if meeting.awaits_sitting else None,
+    )
+
+
+def _sitting_view(sitting: Sitting, agenda: Agenda | None) -> SittingView:
+    return SittingView(
+        number=sitting.number,
+        quorum=read_quorum(sitting.quorum),
+        opens_at=to_time(sitting.opens_us),
+        place=agenda.place_of(sitting.number) if agenda else None,
+        called_at=to_time(sitting.called_us),
     )
 
 
 async def presence_at(connection: Connection, meeting: MeetingRow) -> Presence:
-    counted = presence(*await meetings.headcount(connection, meeting.election), meeting.quorum, meeting.quorum_by)
+    present, members = await meetings.headcount(connection, meeting.election)
+    counted = presence(present, members, meeting.quorum_in_force, meeting.quorum_by)
     return replace(counted, represented=len(await proxies.represented(connection, meeting.election)))
 
 
 async def total_attendance(connection: Connection, meeting: MeetingRow) -> Presence:
-    """Counts everybody who came at any time as present, along with the members whom they represent."""
-    came, members = await meetings.headcount(connection, meeting.election, ever=True)
-    return presence(came, members, meeting.quorum, meeting.quorum_by)
+    """Counts everybody who came to the newest sitting as present, along with the members whom they represent."""
+    since_us: int | None = 0
+    if meeting.later_sittings:
+        since_us = (await read_spans(connection, meeting))[-1].began_us or None
+    came, members = await meetings.headcount(connection, meeting.election, since_us=since_us)
+    return presence(came, members, meeting.quorum_in_force, meeting.quorum_by)
 
 
 async def _with_awaited_vote(connection: Connection, vote: ElectionView) -> ElectionView:
@@ -159,6 +212,7 @@ async def meeting_view(services: Services, req: Request, election: bytes, user: 
         **asdict(status),
         quorum=read_quorum(meeting.quorum),
         quorum_by=meeting.quorum_by,
+        sittings=[_sitting_view(sitting, agenda if takes_part else None) for sitting in meeting.later_sittings],
         presence=counted,
         present=present,
         votes=shown,
@@ -210,6 +264,11 @@ async def meeting_status(services: Services, election: bytes) -> MeetingStatus:
         draft, listed = await settings_of(services, connection, meeting), await known_election(connection, election)
         contact = await current_contact(connection, services.private, listed, draft.contact)
         return status_of(meeting, msgspec.structs.replace(draft, contact=contact))
+
+
+async def meeting_notice(connection: Connection, services: Services, user: bytes, election: bytes) -> MeetingNotice:
+    settings = await services.draft(connection, await own_meeting(connection, election, user))
+    return await read_notice(connection, services.private, election, settings)
 
 
 async def vote_view(connection: Connection, services: Services, vote: bytes, user: bytes) -> ElectionView:

@@ -119,7 +119,7 @@ async def _held(
     entitled, members = entitled_members(definition, roll), all_members(definition)
     return HeldVote(
         id=B64(row.election),
-        presence=presence(entitled, members, meeting.quorum, meeting.quorum_by),
+        presence=presence(entitled, members, meeting.quorum_at(row.opened_at), meeting.quorum_by),
         by_proxy=(await proxies.count(connection, row.election)).used + len(proxied.offline),
         represented=len(proxied.entitled),
         results=await results_of(services, connection, row),

@@ -78,6 +78,7 @@ where mail.state in ('deferred', 'held') and mail.retry_us <= %b and not {IS_NEW
   and case mail.kind when 'invitation' then elections.status in ('draft', 'frozen', 'scheduled', 'open')
                      when 'nominations' then elections.status = 'draft'
                      when 'nomination_deadline' then elections.status = 'draft' and mail.round = orders.round
+                     when 'meeting' then elections.status = 'draft' and mail.round = orders.round
                      when 'reminder' then elections.status = 'open' and mail.round = orders.round
                      when 'dates' then elections.status in ('scheduled', 'open') and mail.round = orders.round
                      when 'decision' then mail.round = orders.round

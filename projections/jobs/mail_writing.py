@@ -35,7 +35,7 @@ from ..mail.call_mail import CALL_KINDS, with_call
 from ..mail.correction_notes import with_corrections
 from ..mail.mail_views import RESULTS
 from ..mail.restore_mail import resumption_values
-from ..meetings.agenda import announced
+from ..meetings.notice import read_notice
 from ..results.results import with_result
 from ..roll import personal_links
 from . import mail_due
@@ -131,8 +131,7 @@ class Writer:
         if due.kind in CALL_KINDS:
             occasion = await with_call(connection, private, row, occasion)
         elif row.is_meeting:
-            agenda, items = await announced(connection, private, due.election)
-            occasion = occasion._replace(agenda=agenda, items=items)
+            occasion = occasion._replace(meeting=await read_notice(connection, private, due.election, dated))
         elif due.letter in ("count_turn", "key_spent") and await sole_holder(connection, row):
             occasion = occasion._replace(page="manage")
 

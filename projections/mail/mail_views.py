@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from ...voting.election.mail import NOMINATION_NEWS
 from ..db.rows import Connection, column, fetch, select
 
-EACH_ROUND = "('reminder', 'dates', 'decision', 'notice', 'nomination_deadline', 'conclusion', 'resumption')"
+EACH_ROUND = "('reminder', 'dates', 'decision', 'notice', 'nomination_deadline', 'conclusion', 'resumption', 'meeting')"
 """In SQL: the kinds of mail that a voter gets again with each round."""
 RESULTS = ("result", "decision", "conclusion")
 """The kinds of mail that leave the quota to all others (`mail_budget.py`)."""
@@ -243,7 +243,7 @@ async def queued_elsewhere(connection: Connection, election: bytes) -> int:
 async def is_known_to_voters(connection: Connection, election: bytes) -> bool:
     """Whether the election was opened, or invitations were ordered. A meeting tells of its votes by itself."""
     query = """select from elections where election = %(election)b and eid is not null and meeting is null
-               union all select from mail_orders where election = %(election)b and kind = 'invitation'"""
+               union all select from mail_orders where election = %(election)b and kind in ('invitation', 'meeting')"""
     return bool(await select(connection, query, {"election": election}))
 
 

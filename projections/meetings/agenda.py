@@ -1,6 +1,6 @@
 """Reads a meeting's agenda, and who may not vote on its motions."""
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable
 from functools import partial
 from typing import NamedTuple
 
@@ -23,12 +23,11 @@ from ...voting.events import (
 )
 from ...voting.life_cycle import CANCELLED
 from ...voting.meetings.agenda import NO_AGENDA, Agenda, AgendaItem
-from ...voting.meetings.notice import item_wording
 from ..db.derived import Derived
 from ..db.private import PrivateReader
 from ..db.rows import Connection, column, select
 from ..elections import queries
-from ..results.ballot_sources import read_sources, with_ballot
+from ..results.ballot_sources import read_sources
 from . import meetings
 from .exclusions import ExclusionRow, exclusion_rows
 
@@ -51,25 +50,6 @@ async def agenda_at(connection: Connection, private: PrivateReader, written_at: 
 
 def is_dropped(vote: queries.ElectionRow) -> bool:
     return vote.status is CANCELLED and vote.eid is None
-
-
-async def announced(connection: Connection, private: PrivateReader, meeting: bytes) -> tuple[Agenda, Sequence[str]]:
-    """The agenda, and its items and votes in their order, each with its title and its wording.
-
-    A later invitation has the numbers of the first one, so an item that was dropped since leaves an empty text.
-    """
-    row, votes = await meetings.meeting(connection, meeting), await queries.votes_of(connection, meeting)
-    agenda = await agenda_at(connection, private, row.written_at if row else 0)
-    sealed = await private.entries(connection, (vote.draft_at or 0 for vote in votes if vote.draft is None))
-    drafts = {index: entry.private for index, entry in sealed.items()}
-    wording = {item.id: item_wording(item.title, item.text) for item in agenda.items if not item.is_vote}
-    standing = [vote for vote in votes if not is_dropped(vote)]
-    for vote in standing:
-        draft = decode_draft(vote.draft or drafts.get(vote.draft_at or 0) or b"")
-        draft = await with_ballot(connection, private, vote, draft)
-        wording[vote.election] = item_wording(draft.title, draft.description, draft.questions, draft.unopposed or ())
-    invited = [item.id for item in (await as_invited(connection, private, meeting))[0]]
-    return agenda, [wording.get(item, "") for item in dict.fromkeys([*invited, *wording])]
 
 
 async def exclusions(connection: Connection, private: PrivateReader, meeting: bytes) -> list[Exclusion]:
@@ -147,7 +127,7 @@ async def _as_invited(
     debated: dict[bytes, bytes] = {}
     for index, event in events.items():
         match event:
-            case MailOrdered(election=election, kind="invitation") if election == meeting:
+            case MailOrdered(election=election, kind="invitation" | "meeting") if election == meeting:
                 invited_at = min(invited_at, index)
             case AgendaWritten(election=election) if election == meeting:
                 written_at = index
@@ -256,23 +236,3 @@ def _event_in(entry: Entry) -> Event | None:
         return read_event(entry)
     except EventError:
         return None
-
-
-_ADJOURNMENTS = """
-select header, public from ledger_entry
-where index between (select began_at from meeting_progress where election = %(meeting)b)
-                and (select at from meetings where election = %(meeting)b)
-  and kind in ('MeetingAdjourned', 'MeetingResumed') and position(%(meeting)b in substring(public for 500)) > 0
-order by index"""
-
-
-async def adjournments(connection: Connection, meeting: bytes) -> list[tuple[int, int]]:
-    """When the meeting was adjourned, and when it was resumed, which is 0 if it was not."""
-    found: list[tuple[int, int]] = []
-    for header, public in await select(connection, _ADJOURNMENTS, {"meeting": meeting}):
-        entry, is_adjourned = parse(header, public), bool(found) and not found[-1][1]
-        if entry.kind == "MeetingAdjourned" and not is_adjourned:
-            found.append((entry.time_us, 0))
-        elif entry.kind == "MeetingResumed" and is_adjourned:
-            found[-1] = found[-1][0], entry.time_us
-    return found

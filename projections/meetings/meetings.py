@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Set
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Literal, NamedTuple
 
 from msgspec import UNSET
@@ -11,7 +11,8 @@ from ...voting.definitions.meeting import Guest, InMeeting, census
 from ...voting.election.exclusions import as_excluded
 from ...voting.life_cycle import Status
 from ...voting.meetings.presence import Headcount
-from ...voting.tables import Voter
+from ...voting.meetings.sittings import first_sitting, sitting_at_entry
+from ...voting.tables import Sitting, Voter
 from ...voting.weight import Weight, joined
 from ..db.rows import Connection, column, fetch, first, select
 from ..roll import proxies
@@ -23,7 +24,10 @@ State = Literal["planned", "running", "ended"]
 
 @dataclass(frozen=True, slots=True)
 class MeetingRow:
-    """`vote` is the one that was opened last. `agenda_at`: the newest entry that changed one that is not opened."""
+    """`vote` is the one that was opened last. `agenda_at`: the newest entry that changed one that is not opened.
+
+    `quorum` is that of the first sitting.
+    """
 
     election: bytes
     title: str
@@ -39,6 +43,24 @@ class MeetingRow:
     written_at: int = 0  # The entry that has its `Agenda`.
     adjourned_us: int = 0
     annulled: str | None = None  # Why `vote` was annulled.
+    later_sittings: tuple[Sitting, ...] = ()
+
+    @property
+    def sittings(self) -> list[Sitting]:
+        return [first_sitting(self.election, self.quorum), *self.later_sittings]
+
+    @property
+    def quorum_in_force(self) -> str:
+        return self.sittings[-1].quorum
+
+    @property
+    def awaits_sitting(self) -> bool:
+        """Tells whether it is adjourned to a sitting that has been called."""
+        return not self.is_over and 0 < self.adjourned_us < self.sittings[-1].called_us
+
+    def quorum_at(self, opened_at: int | None) -> str:
+        """Returns the quorum of the vote that this entry opened."""
+        return sitting_at_entry(self.sittings, opened_at or 0).quorum
 
     @property
     def state(self) -> State:
@@ -73,6 +95,9 @@ from meetings join elections as list using (election)
 left join lateral (select election, status from elections where meeting = list.election and opened_at is not null
                    order by status = 'open' desc, opened_at desc limit 1) as newest on true
 where meetings.election = %b"""
+_SITTINGS = """
+select number, coalesce(quorum, ''), coalesce(opens_us, 0), called_us, at from sittings
+where election = %b order by number"""
 
 # `offset 0` makes PostgreSQL find each member by the key, also without statistics of a new meeting.
 _MEMBERS = """
@@ -82,7 +107,11 @@ where roll.election = %b and roll.weight is not null"""
 
 
 async def meeting(connection: Connection, election: bytes) -> MeetingRow | None:
-    return await first(connection, MeetingRow, _MEETING, (election,))
+    row = await first(connection, MeetingRow, _MEETING, (election,))
+    if row is None:
+        return None
+    sittings = await select(connection, _SITTINGS, (election,))
+    return replace(row, later_sittings=tuple(Sitting(election, *columns, at=at) for *columns, at in sittings))
 
 
 async def votes(connection: Connection, election: bytes, status: Status) -> list[bytes]:
@@ -192,17 +221,21 @@ async def marked_at(connection: Connection, election: bytes, voter: bytes, prese
     return next(iter(await column(connection, query, (election, voter, present))), None)
 
 
-async def headcount(connection: Connection, election: bytes, *, ever: bool = False) -> tuple[Headcount, Headcount]:
-    """Those who are present or represented, and all members. Of a vote: nobody, and its roll. With `ever`, those who
-    have left count as present, and so do the members whom they represent.
+async def headcount(
+    connection: Connection, election: bytes, *, since_us: int | None = None
+) -> tuple[Headcount, Headcount]:
+    """Counts those who are present or represented, and all members. Of a vote: nobody, and its roll.
+
+    Those who have left after `since_us` count as present, and so do the members whom they represent.
     """
-    came = """since_us > 0 or (select since_us > 0 from attendance where election = roll.election and voter =
-                               (select holder from proxies where election = roll.election and voter = roll.voter))"""
-    query = f"""select {came if ever else "present"} or roll.voter = any(%b::bytea[]),
+    has_left = """or since_us > %b or (select since_us > %b from attendance where election = roll.election and voter =
+                  (select holder from proxies where election = roll.election and voter = roll.voter))"""
+    times = () if since_us is None else (since_us, since_us)
+    query = f"""select present {has_left if times else ""} or roll.voter = any(%b::bytea[]),
                        count(*), sum(weight)::bigint, decimals
                 from {_MEMBERS} and guest is not true group by 1, decimals"""
     represented = await proxies.represented(connection, election)
-    return _headcounts(await select(connection, query, (represented, election)))
+    return _headcounts(await select(connection, query, (*times, represented, election)))
 
 
 def _headcounts(rows: Iterable[tuple[bool, int, int, int | None]]) -> tuple[Headcount, Headcount]:

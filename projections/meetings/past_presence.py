@@ -1,25 +1,29 @@
-"""Counts who was present when a meeting's officers were declared elected.
+"""Counts who was present when a meeting's officers were declared elected, and who came to each of its sittings.
 
-A vote records its roll when it opens, but a declaration has none. Tables keep only today's list, so this reads the log.
+A vote records its roll when it opens, but these have none. Tables keep only today's list, so this reads the log.
 """
 
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
+from typing import NamedTuple
 
 from msgspec import UNSET
 from msgspec.structs import replace
 
 from ...ledger.format.entry import parse
+from ...voting.definitions.moment import LATEST_US
 from ...voting.events import EventError, GuestMarked, VoterChanged, VotersAdded, read_event
 from ...voting.meetings.attendance import periods
 from ...voting.meetings.presence import Headcount, Presence, presence
+from ...voting.meetings.sittings import SittingSpan, sitting_at_time
 from ...voting.tables import Voter
 from ...voting.weight import Weight, joined
 from ..db.rows import Connection, select
 from ..elections import queries
 from ..roll.replacements import newest_ids
 from . import attendance, meetings
+from .sittings import read_spans
 
 _LIST_ENTRIES = """
 select header, public from ledger_entry
@@ -29,11 +33,36 @@ where index between (select drafted_at from elections where election = %(meeting
 order by index"""
 
 
+class SittingAttendance(NamedTuple):
+    """`presence` counts all who came to the sitting as present, along with the members whom they represented."""
+
+    span: SittingSpan
+    presence: Presence
+    in_person: int
+
+
+async def attendance_by_sitting(connection: Connection, meeting: meetings.MeetingRow) -> list[SittingAttendance]:
+    """Counts the members as the list had them when each sitting ended."""
+    election = meeting.election
+    entries = await select(connection, _LIST_ENTRIES, {"meeting": election})
+    stays = await asyncio.to_thread(periods, await attendance.steps(connection, election))
+    newest = await newest_ids(connection, election)
+    sittings = []
+    for span in await read_spans(connection, meeting):
+        weights = await asyncio.to_thread(_weights_at, entries, election, span.ended_us or LATEST_US)
+        weights = {newest.get(voter, voter): weight for voter, weight in weights.items()}
+        own_stays = [stay for stay in stays if stay.voter in weights and span.overlaps(stay.since_us, stay.until_us)]
+        attendees = _headcount([weights[voter] for voter in {stay.voter for stay in own_stays}])
+        counted = presence(attendees, _headcount(list(weights.values())), span.sitting.quorum, meeting.quorum_by)
+        sittings.append(SittingAttendance(span, counted, len({stay.voter for stay in own_stays if not stay.holder})))
+    return sittings
+
+
 async def presence_at_declarations(connection: Connection, meeting: meetings.MeetingRow) -> dict[bytes, Presence]:
-    """Returns the presence for each declared item, counted as for a vote. It is empty if no quorum is set."""
+    """Returns the presence for each declared item, counted as for a vote. It is empty if no sitting has a quorum."""
     election = meeting.election
     items = [vote for vote in await queries.votes_of(connection, election) if vote.declared_us]
-    if not (items and meeting.quorum):
+    if not (items and any(sitting.quorum for sitting in meeting.sittings)):
         return {}
     entries = await select(connection, _LIST_ENTRIES, {"meeting": election})
     stays = await asyncio.to_thread(periods, await attendance.steps(connection, election))
@@ -48,7 +77,8 @@ async def presence_at_declarations(connection: Connection, meeting: meetings.Mee
         attendees = {stay.voter for stay in stays if stay.covers(item.declared_us) and stay.holder not in excluded}
         present = _headcount([weights[voter] for voter in members & attendees])
         everybody = _headcount([weights[voter] for voter in members])
-        presences[item.election] = presence(present, everybody, meeting.quorum, meeting.quorum_by)
+        quorum = sitting_at_time(meeting.sittings, item.declared_us).quorum
+        presences[item.election] = presence(present, everybody, quorum, meeting.quorum_by)
     return presences
 
 

@@ -331,7 +331,8 @@ async def _counted(connection: Connection, opened: OpenedRound) -> CountedRound:
     ):
         return counted
     _, roll = await meetings.headcount(connection, row.election)
-    return replace(counted, lacks_quorum=lacks_quorum(counted.definition, roll, meeting.quorum, meeting.quorum_by))
+    quorum = meeting.quorum_at(row.opened_at)
+    return replace(counted, lacks_quorum=lacks_quorum(counted.definition, roll, quorum, meeting.quorum_by))
 
 
 async def with_documents(connection: Connection, opened: OpenedRound) -> OpenedRound:

@@ -136,9 +136,10 @@ async def _mismatches(
 async def _poll(connection: Connection, row: ElectionRow, draft: ElectionDraft, tally: CountDocument) -> PollFacts:
     voted = row.cast_count + row.voted_offline
     has_quorum = None
-    if row.meeting and (meeting := await meetings.meeting(connection, row.meeting)) and meeting.quorum:
+    meeting = await meetings.meeting(connection, row.meeting) if row.meeting else None
+    if meeting and (quorum := meeting.quorum_at(row.opened_at)):
         _, roll = await meetings.headcount(connection, row.election)
-        has_quorum = is_quorate(decode_definition(row.definition or b""), roll, meeting.quorum, meeting.quorum_by)
+        has_quorum = is_quorate(decode_definition(row.definition or b""), roll, quorum, meeting.quorum_by)
     has_secret_papers = row.paper_changed_at and not (row.meeting or draft.is_named)
     is_exposed = is_exposed_by_reentry(await paper.reentries(connection, row.election) if has_secret_papers else [])
     return PollFacts(

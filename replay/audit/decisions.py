@@ -13,9 +13,11 @@ from ...voting.further_rounds.standing import ContestStanding, corrected_decisio
 from ...voting.leader.rounds import OpenedRound
 from ...voting.life_cycle import CANCELLED
 from ...voting.meetings.presence import Headcount, is_quorate
+from ...voting.meetings.sittings import first_sitting, sitting_at_entry
 from ...voting.rulings import in_force, ruling_of
 from ...voting.seating.unopposed import UnopposedResult, decide_unopposed
 from .count import Recount
+from .meetings import later_sittings
 from .report import ElectionReport, RulingReport
 from .rounds import check_chain
 from .state import AuditedElection, AuditState
@@ -72,13 +74,17 @@ def _compared_roll(state: AuditState, opened: OpenedRound) -> ComparedRoll:
 
 
 def has_quorum(state: AuditState, election: AuditedElection) -> bool | None:
-    """None unless it is a vote of a meeting that has a quorum."""
+    """Tells whether a vote of a meeting had the quorum of its sitting. None if there is no quorum to have."""
     meeting = state.tables.get(t.Meeting, election.row.meeting)
-    if meeting is None or not meeting.quorum:
+    if meeting is None:
+        return None
+    sittings = [first_sitting(meeting.election, meeting.quorum), *later_sittings(state, meeting.election)]
+    quorum = sitting_at_entry(sittings, election.row.opened_at).quorum
+    if not quorum:
         return None
     voters = election.franchises()
     roll = Headcount(voters.total(), sum(alike * franchise.weight for franchise, alike in voters.items()))
-    return is_quorate(election.definition, roll, meeting.quorum, "weight" if meeting.quorum_by == "weight" else "heads")
+    return is_quorate(election.definition, roll, quorum, "weight" if meeting.quorum_by == "weight" else "heads")
 
 
 def rulings_of(state: AuditState, election: AuditedElection) -> list[t.Ruling]:

@@ -319,6 +319,16 @@ class ElectionReport:
 
 
 @dataclass(frozen=True, slots=True)
+class SittingReport:
+    """A later sitting, whose `quorum` is in force from entry `index` on. If that is empty, those present suffice."""
+
+    number: int
+    index: int
+    quorum: str
+    quorum_by: str
+
+
+@dataclass(frozen=True, slots=True)
 class MeetingReport:
     """`state` is planned, running or ended. `votes` names all its elections that were opened, in that order.
     `corrections` are those of its list. Once the code file was declared lost, the `unsigned` votes needed no order.
@@ -332,6 +342,7 @@ class MeetingReport:
     corrections: Sequence[CorrectionReport] = ()
     code_file_lost: bool = False
     unsigned: Sequence[str] = ()
+    sittings: Sequence[SittingReport] = ()
 
 
 @dataclass(frozen=True)

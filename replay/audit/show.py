@@ -60,6 +60,9 @@ def show_report(report: Report, *, pinned: bool) -> None:
         say("", f"meeting: {meeting.title or meeting.meeting} ({meeting.state}), {size}")
         for correction in meeting.corrections:
             say(_correction_line(correction))
+        for sitting in meeting.sittings:
+            quorum = f"{sitting.quorum} by {sitting.quorum_by}" if sitting.quorum else "those present"
+            say(f"  NOTICE: sitting {sitting.number} was called at entry {sitting.index}, with the quorum: {quorum}")
         if meeting.code_file_lost:
             numbers = ", ".join(str(meeting.votes.index(vote) + 1) for vote in meeting.unsigned) or "none"
             say(f"  NOTICE: the code file was declared lost. Votes that were opened or closed without it: {numbers}")

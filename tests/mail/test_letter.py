@@ -23,6 +23,7 @@ VALUES = {
     "successor": "tom@example.org",
     "place": "The boathouse",
     "chair": "Grace Hopper",
+    "quorum": "Members needed for a quorum: 12",
     "agenda": "1. The accounts",
     "proxies": "Another member can vote for you.",
     "link": "https://vote.example/vote/#AAAAAAAAAAAAAAAAAAAAAA",

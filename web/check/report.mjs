@@ -115,13 +115,14 @@ export function electionResults(elections, meetings, wanted) {
 }
 
 /** Every vote that was opened, in that order, also one without a result. */
-function meetingResults({ title, votes, corrections }, elections) {
+function meetingResults({ title, votes, corrections, sittings }, elections) {
   const held = votes
     .map((vote) => elections.find(({ election }) => hex(election) === vote))
     .map((vote) => ({ ...vote, corrections: vote.corrections.filter((one) => !one.on_list) }));
   return html`
     <h2>${title ? asWritten(title) : t("check.result")}</h2>
     <p>${t("check.meeting", { count: votes.length })}</p>
+    ${sittings.map(({ number, quorum, quorum_by: unit }) => html`<p>${t(`check.sitting.${quorum ? unit : "present"}`, { number, quorum })}</p>`)}
     ${correctionList(corrections)}
     ${held.map((vote) => html`${result(vote, elections)}${vote.tally ? nothing : html`<p class="soft">${t("check.uncounted")}</p>`}`)}
   `;

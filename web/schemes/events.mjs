@@ -112,6 +112,7 @@ export const KINDS = {
   RecoveryCodesRenewed: { user: id },
   SecondStepDisabled: { user: id, by_operator: truth },
   SecondStepEnabled: { user: id },
+  SittingCalled: { election: id, by: blob, number: range(2, 501), quorum: label, opens_us: count },
   StatementAdded: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: uint32, text: essay },
   ElectionPassedOn: { election: id, organiser: id, by: id },
   TellersChanged: { election: id, by: id, tellers: list(id, 200) },
@@ -227,6 +228,7 @@ export const LIFE_CYCLE = {
   TieConceded: when(["tallied"], "count", "RuledTooEarly"),
   UnopposedRulingMade: when(["draft", "cancelled"], "count", "RuledWrongly"),
   UnopposedRulingTakenBack: when(["draft", "cancelled"], "count", "RuledWrongly"),
+  SittingCalled: when(["draft"], "ballots", "OutsideMeeting"),
   StatementAdded: when(["scheduled", "open"], "ballots", "CorrectedTooLate"),
   ElectionPassedOn: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
   TellersChanged: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
@@ -318,7 +320,7 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "SittingCalled", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
 
 /**
  * What an entry of these kinds records if it has a private part.
@@ -331,7 +333,7 @@ export const GROUPS = {
   preparation: ["AttachmentStored", "BallotFilled", "CeremonyStarted", "CodeFileLost", "CodesGiven", "CommitteeChanged", "ContestsDirected", "DealDisputed", "ElectionAmended", "ElectionDrafted", "ElectionHandedOver", "ElectionPassedOn", "HolderAgreed", "HolderInstructed", "HolderNamed", "HolderReleased", "KeyConfirmed", "KeyDealt", "MixKeyDropped", "MixTrusteeEnrolled", "NominationChanged", "NominationTextStored", "NominationsCalled", "ProxyDirected", "ProxyGiven", "ProxyTakenBack", "RemovalExplained", "TrusteeEnrolled", "TrusteeInvited", "TrusteeKeyDropped", "TrusteeWithdrawn", "VoterChanged", "VotersAdded"],
   voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CastAnnounced", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionPaused", "ElectionReissued", "ElectionResumed", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded"],
   result: ["BallotsPublished", "BoardAttested", "BoardRejected", "CountAbandoned", "CountAllowed", "CountAttested", "ElectionConcluded", "ElectionGivenUp", "MixCancelled", "MixKeyLost", "MixPartSent", "MixStarted", "MixStepAttested", "NamedBallotsPublished", "NomineeRulingMade", "RemarksWritten", "RulingMade", "RulingTakenBack", "TallyAttested", "TallyPublished", "TallySeeds", "TieConceded", "TrusteeKeyLost", "TrusteeKeyReleased", "UnopposedRulingMade", "UnopposedRulingTakenBack", "VoteAnnulled", "WithdrawalsAnnulled"],
-  meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "RollCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],
+  meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "RollCalled", "SittingCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],
   mail: ["MailBounced", "MailClaimed", "MailOrdered", "MailReported", "NominationMailUpdated", "RemindersPlanned"],
   records: ["AddressesKept", "ArchiveChanged", "ErasureAsked", "NominationsErased", "PrivateErased", "RecordsKept", "VotersErased", "VotersKept"],
   servers: ["ApiKeyCreated", "ApiKeyRevoked", "ApiKeyUsed", "BrandingSet", "ClockSetBack", "ClusterRecovered", "ForkAcknowledged", "ForkRecorded", "Genesis", "IdentityKeyEnrolled", "LimitedApiKeyCreated", "MembersAnnounced", "NodeAdded", "NodeKeyRotated", "NodeRemoved", "PagesPublished", "PasswordChanged", "RecoveryCodeUsed", "RecoveryCodesRenewed", "RoleGranted", "RoleWithdrawn", "SecondStepDisabled", "SecondStepEnabled", "TermOpened", "TrusteeKeyOffered", "UserRegistered"],

@@ -3,7 +3,7 @@
 from typing import Annotated, ClassVar, Literal
 
 import msgspec
-from msgspec.structs import asdict
+from msgspec.structs import asdict, replace
 
 from ..contests.model import Contests
 from ..definitions.definition import MAX_TITLE, as_title
@@ -28,6 +28,7 @@ from .settings import (
     Visibility,
 )
 
+Quorum = int | Annotated[str, msgspec.Meta(max_length=100)] | None
 QuorumBy = Literal["heads", "weight"]
 Detail = Annotated[str, msgspec.Meta(max_length=MAX_TITLE)]
 """A place or a name."""
@@ -37,7 +38,7 @@ class QuorumBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_onl
     """A meeting's quorum is shown, and stated for each vote. It binds the votes only with `needs_quorum`."""
 
     quorum: Annotated[
-        int | Annotated[str, msgspec.Meta(max_length=100)] | None,
+        Quorum,
         doc("How many members must be present: a number, or a share of all, like `1/4`, `25%` or `>1/2`."),
     ] = None
     quorum_by: Annotated[QuorumBy, doc("Whether the quorum counts members or their votes.")] = "heads"
@@ -95,6 +96,9 @@ class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         doc("Nobody wins two of its questions. By default false, and in a repeat as in the annulled vote."),
     ] = msgspec.UNSET
     contests: Annotated[Contests | msgspec.UnsetType, doc("In place of `questions`.")] = msgspec.UNSET
+    procedural: Annotated[
+        bool | msgspec.UnsetType, doc("A motion, such as one to adjourn, that is decided even without a quorum.")
+    ] = msgspec.UNSET
 
     def __post_init__(self) -> None:
         if not (self.questions or self.contests):
@@ -110,4 +114,5 @@ class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
                 title, self.questions, description=self.description, one_office=one_office, contests=self.contests
             )
         )
+        words = replace(words, procedural=self.procedural or msgspec.UNSET)
         return amended_vote(words, DraftChange(scheme=self.scheme, named=self.named))

@@ -73,7 +73,15 @@ def _check_continues(continues: Sequence[int | None]) -> None:
         raise DefinitionError(detail, cause="round_adds_question", field=f"/questions/{at}", values={"number": at + 1})
 
 
+def _check_procedural(draft: ElectionDraft) -> None:
+    elects = draft.nominees or draft.unopposed or draft.vacancies or draft.takes_nominations
+    if elects or not all(traits_of(question.method).is_motion for question in draft.questions):
+        raise DefinitionError("only a motion can be procedural, and this vote asks something else", field="/procedural")
+
+
 def _checked_document(draft: ElectionDraft, stored: ElectionDraft, *, unfinished: bool) -> bytes:
+    if draft.procedural:
+        _check_procedural(draft)
     if draft.first_round and draft.continues is not UNSET:
         _check_continues(draft.continues)
     if draft.first_round and any(traits_of(question.method).has_lists for question in draft.questions):

@@ -68,6 +68,7 @@ class ElectionDraft(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     derived_from: int | msgspec.UnsetType = UNSET
     vacancies: list[Vacancy] | msgspec.UnsetType = UNSET
     across_meeting: bool | msgspec.UnsetType = UNSET  # Of a vote: its meeting has `one_office`.
+    procedural: bool | msgspec.UnsetType = UNSET  # Of a motion: its meeting's quorum does not bind it.
     # Each of these has an item for every question.
     question_ids: list[QuestionIds] | msgspec.UnsetType = UNSET
     continues: list[int | None] | msgspec.UnsetType = UNSET  # The number of a question of `first_round`.

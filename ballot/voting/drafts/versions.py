@@ -29,6 +29,7 @@ FIELDS = {
     "vacancies": 6,
     "if_unopposed": 7,
     "unstated_limits": 7,
+    "procedural": 10,
 }
 """The version that added each field to a draft or its contests. A draft that does not use one must leave it out."""
 

@@ -44,6 +44,8 @@ CONCLUSION = "conclusion"
 """The result of an election that was concluded without a vote."""
 RESUMPTION = "resumption"
 """Tells each voter of a resumed election whether her vote was kept. The resumption orders it."""
+MEETING_NOTICE = "meeting"
+"""The invitation to a meeting again, with its newest sitting."""
 ORDERED = {
     NOMINATIONS: frozenset({Status.DRAFT}),
     NOMINATION_DEADLINE: frozenset({Status.DRAFT}),
@@ -56,9 +58,10 @@ ORDERED = {
     DECISION: frozenset({Status.TALLIED}),
     CONCLUSION: frozenset({Status.CANCELLED}),
     RESUMPTION: frozenset({Status.OPEN}),
+    MEETING_NOTICE: frozenset({Status.DRAFT}),
 }
 """The mail that an organiser orders, and in which states."""
-NEWS = (DATES, DECISION, NOTICE, NOMINATION_DEADLINE, CONCLUSION, RESUMPTION)
+NEWS = (DATES, DECISION, NOTICE, NOMINATION_DEADLINE, CONCLUSION, RESUMPTION, MEETING_NOTICE)
 """Every round of these goes to everybody, and takes the place of one that is on its way."""
 UNASKED = (ISSUED, RELEASE)
 """Mail that is sent without an order: notes about credentials, and to trustees that their keys are needed."""
@@ -137,6 +140,11 @@ def tells_of_a_conclusion(message: OrderMail) -> bool:
     return message.kind == CONCLUSION
 
 
+@needs_version(10)
+def repeats_the_invitation_to_a_meeting(message: OrderMail) -> bool:
+    return message.kind == MEETING_NOTICE
+
+
 def _order_rows(cmd: OrderMail) -> list[Place]:
     return [t.MailOrder.place(cmd.election, cmd.kind)]
 
@@ -168,6 +176,8 @@ def order(view: View, cmd: OrderMail, now_us: int) -> Decided:
         raise Denied("NotOpen", "the election was cancelled, not concluded")
     if cmd.kind == RESUMPTION:
         raise Denied("UnknownMail", "this mail goes out when the election is resumed")
+    if cmd.kind == MEETING_NOTICE and election.meeting != election.election:
+        raise Denied("UnknownMail", "this mail is only for a meeting")
     if cmd.kind == REMINDER:
         require_unpaused(election)
     if not election.roll_size:

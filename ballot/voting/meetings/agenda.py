@@ -13,13 +13,17 @@ MAX_AGENDA_BYTES = 500_000
 
 
 class AgendaItem(msgspec.Struct, frozen=True, omit_defaults=True):
-    """A vote has its `title` and `text` in its own draft. `notes` are for the minutes."""
+    """A vote has its `title` and `text` in its own draft. `notes` are for the minutes.
+
+    An item without a vote leaves no entry in the log. So its `sitting` is noted here once a later one is called.
+    """
 
     id: bytes
     is_vote: bool = False
     title: str = ""
     text: str = ""
     notes: str = ""
+    sitting: int = 0
 
 
 class Substitution(msgspec.Struct, frozen=True):
@@ -34,7 +38,8 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
     """`debated` is the item that the room is shown. That ends when another vote than `last_vote` opens.
 
     `printed_at`: the newest entry when letters with the agenda were printed. `tellers`: their accounts and names.
-    `shown`: the items that the room was shown before the one under debate.
+    `shown`: the items that the room was shown before the one under debate. `place` is that of the first sitting, and
+    `places` has those that later sittings were given, by their numbers.
     """
 
     place: str = ""
@@ -47,6 +52,23 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
     tellers: tuple[tuple[bytes, str], ...] = ()
     substitutions: tuple[Substitution, ...] = ()
     shown: tuple[bytes, ...] = ()
+    places: tuple[tuple[int, str], ...] = ()
+
+    def place_of(self, sitting: int) -> str:
+        """Returns where a sitting is held: where the one before it was, unless it has a place of its own."""
+        return max(((number, place) for number, place in self.places if number <= sitting), default=(1, self.place))[1]
+
+    def with_place(self, sitting: int, place: str) -> "Agenda":
+        places = dict(self.places) | {sitting: place}
+        return replace(self, places=tuple((number, place) for number, place in sorted(places.items()) if place))
+
+    def with_items_of(self, sitting: int, open_items: Set[bytes]) -> "Agenda":
+        """Notes that this sitting has dealt with the items without a vote that are no longer open."""
+        items = (
+            item if item.is_vote or item.sitting or item.id in open_items else replace(item, sitting=sitting)
+            for item in self.items
+        )
+        return replace(self, items=tuple(items))
 
     def item(self, name: bytes) -> AgendaItem | None:
         return next((item for item in self.items if item.id == name), None)
@@ -74,6 +96,11 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
         """Counts the items up to the last one that was `held` or shown."""
         passed = {*held, *self.shown, self.debated}
         return max((number for number, item in enumerate(self.items, 1) if item.id in passed), default=0)
+
+    def passed(self, held: Set[bytes], procedural: Set[bytes]) -> set[bytes]:
+        """Returns the items that it has `reached`. A `procedural` motion is taken out of turn, and passes none."""
+        business = replace(self, items=tuple(item for item in self.items if item.id not in procedural))
+        return {item.id for item in business.items[: business.reached(held)]}
 
     def with_next(self, named: Sequence[bytes], held: Set[bytes]) -> "Agenda":
         """The `named` items come next: after the votes that were `held`, and the items that the meeting has passed.

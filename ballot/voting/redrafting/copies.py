@@ -166,7 +166,7 @@ def new_draft(original: Original, purpose: Purpose, change: DraftChange | None =
     contests = [_with_statements(contest, original, places) for contest in _with_nominees_typed(original, purpose)]
     if purpose == "copy":
         unrelated = ("own_scheme", "named_votes", "first_round", "across_meeting", "needs_quorum", "continues")
-        settings = replace(settings, **dict.fromkeys(unrelated, UNSET))
+        settings = replace(settings, **dict.fromkeys(unrelated, UNSET), procedural=UNSET)
         contests = list(_for_next_time(without_candidates(contests, gone), original))
         return amended(with_contests(settings, contests), change)
     if change.contests is not UNSET:

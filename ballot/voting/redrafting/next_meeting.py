@@ -79,9 +79,8 @@ def copied_vote(announced: Original, latest: Original, erased_mark: str) -> Elec
     draft = with_contests(draft, list(map(open_to_rivals, without_candidates(contests, officers))))
     if draft.questions:
         draft = as_stored(draft, announced, DraftChange())
-    return replace(
-        draft, closes_us=0, own_scheme=announced.held.own_scheme, across_meeting=announced.held.across_meeting
-    )
+    kept = {name: getattr(announced.held, name) for name in ("own_scheme", "across_meeting", "procedural")}
+    return replace(draft, closes_us=0, **kept)
 
 
 def open_to_rivals(contest: DraftContest) -> DraftContest:

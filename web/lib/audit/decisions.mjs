@@ -68,11 +68,12 @@ function lastingWithdrawals(round) {
   }));
 }
 
-/** Null unless it is a vote of a meeting that has a quorum. @param {Election} election */
+/** Tells whether a vote had the quorum of its sitting. Null if that has none. @param {Election} election */
 export function hasQuorum(election) {
   const definition = definitionOf(election);
   if (!definition.meeting || !election.meeting) return null;
-  const { quorum, quorumBy } = election.meeting;
+  const { quorumBy } = election.meeting;
+  const quorum = election.meeting.quorumAt(election.openedAt);
   /** @param {any[]} census @returns {Weighted[]} */
   const people = (census) => census.flatMap((line) => Array(line.voters).fill(line));
   const one = 10n ** 9n;

@@ -96,6 +96,12 @@ export function meetingsOf(state) {
         code_file_lost: codes.isFileLost,
         unsigned: votes.filter(isUnsigned).map((vote) => hex(vote.id)),
         votes: votes.map((vote) => hex(vote.id)),
+        sittings: (meeting?.laterSittings ?? []).map(({ number, index, quorum }) => ({
+          number,
+          index,
+          quorum,
+          quorum_by: meeting?.quorumBy ?? "heads",
+        })),
       };
     });
 }

@@ -204,21 +204,35 @@ export class Committee {
  * @property {boolean} [isUsed] Whether the holder has voted for this voter.
  */
 
+/** @typedef {{number: number, index: number, calledUs: bigint, quorum: string}} Sitting As it was last called. */
+
 export class Meeting {
   /** @type {string | null} The title under which it began; null until then. */
   title = null;
   /** @type {Set<string>} The members whose attendance was ever recorded. */
   came = new Set();
-  isAdjourned = false;
+  /** @type {bigint | null} When it was adjourned, until it is resumed. */
+  adjournedUs = null;
+  /** @type {Sitting[]} Those after the first, in their order. */
+  laterSittings = [];
   /** @type {Election | null} The vote that was opened last. */
   newestVote = null;
-  /** A number or a share, as the log has it. Empty for none. */
+  /** That of the first sitting: a number or a share, as the log has it. Empty for none. */
   quorum = "";
   quorumBy = "heads";
 
   /** @param {Election} list Its members. The meeting has ended once this is no draft. */
   constructor(list) {
     this.list = list;
+  }
+
+  get isAdjourned() {
+    return this.adjournedUs !== null;
+  }
+
+  /** Returns the quorum that was in force at an entry. @param {number} index */
+  quorumAt(index) {
+    return (this.laterSittings.findLast((sitting) => sitting.index < index) ?? this).quorum;
   }
 
   get openVote() {

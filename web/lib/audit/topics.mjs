@@ -23,6 +23,7 @@ import { CORRECTION_LIST, HISTORY } from "./election/history.mjs";
 import { LISTING } from "./election/listing.mjs";
 import { LOST_CODE_FILE } from "./election/lost-code-file.mjs";
 import { MEETINGS } from "./election/meetings.mjs";
+import { SITTINGS } from "./election/sittings.mjs";
 import { MOTIONS } from "./election/motions.mjs";
 import { NODES } from "./election/nodes.mjs";
 import { definitionIn, OPENING, SECOND_ROUND } from "./election/opening.mjs";
@@ -83,6 +84,7 @@ export const AFTER_SCHEME = [
   DRAFTS,
   ROLL_CALL,
   MEETINGS,
+  SITTINGS,
   SECOND_ROUND,
   VOTING_CODES,
   LOST_CODE_FILE,

@@ -56,8 +56,13 @@ function show(file, report) {
   for (const fork of report.forks ?? []) console.log(`  NOTICE: forked at entry ${fork.lost_at}, entries were lost`);
   for (const { kind, first, entries } of report.skipped_kinds ?? [])
     console.log(`  NOTICE: skipped the unknown kind ${kind} (entries: ${entries}, the first is ${first})`);
-  for (const { meeting, state, corrections } of report.meetings) {
+  for (const { meeting, state, corrections, sittings } of report.meetings) {
     console.log(`  meeting ${meeting}: ${state}`);
+    for (const { number, index, quorum, quorum_by: unit } of sittings) {
+      // A dishonest leader can write any text there, and this goes to a terminal.
+      const text = quorum ? `${quorum.replace(/[^ -~]/g, "?")} by ${unit}` : "those present";
+      console.log(`    NOTICE: sitting ${number} was called at entry ${index}, with the quorum: ${text}`);
+    }
     showCorrections(corrections);
   }
   for (const { election, status, accounting, recounted, disputed, ...more } of report.elections) {

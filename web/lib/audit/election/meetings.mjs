@@ -82,7 +82,7 @@ function adjourningAndResumingAlternate(step) {
 
 /** @param {Step<"MeetingAdjourned" | "MeetingResumed">} step */
 function adjournedOrResumed(step) {
-  meetingOf(step).isAdjourned = step.kind === "MeetingAdjourned";
+  meetingOf(step).adjournedUs = step.kind === "MeetingAdjourned" ? step.timeUs : null;
 }
 
 /** @param {Step<"AttendanceRetracted">} step */

@@ -1,0 +1,55 @@
+"""What the minutes say of each sitting of a meeting that had several, and which business it dealt with."""
+
+from datetime import datetime
+
+from ...ledger.format.base64url import b64
+from ...projections.meetings.past_presence import SittingAttendance
+from ...reports.document import FactsBlock
+from ...voting.definitions.moment import from_time, to_time
+from ...voting.meetings.sittings import sitting_at_time
+from .record import MeetingRecord, MinutesRecord
+from .sheet import Fact, MinutesSheet
+
+
+def sitting_numbers(record: MinutesRecord, meeting: MeetingRecord) -> dict[str, int]:
+    """Returns the sitting that dealt with each vote and item, by its id. Whatever is left belongs to the last one."""
+    sittings = [attendance.span.sitting for attendance in meeting.sittings]
+    times: dict[str, datetime | None] = {vote.id: vote.results.began for vote in record.votes}
+    times |= {item.id: item.election.declared_at for item in record.without_vote}
+    numbers = {b64(item.id): item.sitting for item in meeting.agenda.items if item.sitting}
+    return numbers | {name: sitting_at_time(sittings, from_time(time)).number for name, time in times.items() if time}
+
+
+def sitting_facts(sheet: MinutesSheet, meeting: MeetingRecord, attendance: SittingAttendance) -> FactsBlock:
+    """States a sitting's place, times, quorum and attendance."""
+    span = attendance.span
+    facts: list[Fact] = [("minutes.place", meeting.agenda.place_of(span.sitting.number))]
+    quorum: Fact = ("minutes.sitting.quorum", _quorum(sheet, meeting, attendance))
+    if not span.began_us:
+        announced = sheet.dated(to_time(span.sitting.opens_us))
+        return sheet.facts(*facts, ("minutes.sitting.announced", announced), quorum)
+    facts.append(("minutes.began", sheet.dated(to_time(span.began_us))))
+    for adjourned_us, resumed_us in meeting.adjournments:
+        if span.began_us < adjourned_us and not 0 < span.ended_us < adjourned_us:
+            facts.append(("minutes.adjourned", sheet.dated(to_time(adjourned_us))))
+        if span.began_us < resumed_us and not 0 < span.ended_us < resumed_us:
+            facts.append(("minutes.resumed", sheet.dated(to_time(resumed_us))))
+    return sheet.facts(*facts, quorum, *_attendance(sheet, attendance))
+
+
+def _quorum(sheet: MinutesSheet, meeting: MeetingRecord, attendance: SittingAttendance) -> str:
+    needed = attendance.presence.needed
+    if needed is not None:
+        return sheet.words(f"minutes.sitting.quorum.{meeting.view.quorum_by}", count=needed)
+    return sheet.words("minutes.sitting.quorum.present") if attendance.span.sitting.number > 1 else ""
+
+
+def _attendance(sheet: MinutesSheet, attendance: SittingAttendance) -> list[Fact]:
+    presence = attendance.presence
+    by_proxy = presence.present - attendance.in_person
+    has_weights = presence.members_weight != presence.members
+    return [
+        ("minutes.attended", sheet.share(attendance.in_person, presence.members)),
+        ("minutes.attended.proxy", sheet.words.number(by_proxy) if by_proxy else None),
+        ("minutes.represented", sheet.share(presence.present_weight, presence.members_weight) if has_weights else None),
+    ]

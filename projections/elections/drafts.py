@@ -1,0 +1,35 @@
+"""Reads the drafts of elections. Until one opens, its draft is in a private part of the log."""
+
+from collections.abc import Sequence
+
+from ...voting.candidacies.sources import BallotSources
+from ...voting.drafts.documents import decode_draft
+from ...voting.drafts.draft import ElectionDraft
+from ..db.private import PrivateReader
+from ..db.rows import Connection
+from ..results.ballot_sources import with_ballot
+from .queries import ElectionRow
+
+
+async def read_documents(
+    connection: Connection, private: PrivateReader, rows: Sequence[ElectionRow]
+) -> dict[bytes, tuple[bytes, bytes]]:
+    """Returns the document of each newest draft, with the salt that proves it. Both are empty if it is erased."""
+    entries = await private.entries(connection, (row.draft_at or 0 for row in rows if row.draft is None))
+    sealed = {index: (entry.private or b"", entry.salt) for index, entry in entries.items()}
+    return {
+        row.election: sealed.get(row.draft_at or 0, (b"", b"")) if row.draft is None else (row.draft, b"")
+        for row in rows
+    }
+
+
+async def read_drafts(
+    connection: Connection, private: PrivateReader, rows: Sequence[ElectionRow]
+) -> dict[bytes, ElectionDraft]:
+    """Reads the drafts of a meeting's votes, and their common sources only once."""
+    documents = await read_documents(connection, private, rows)
+    sources: dict[bytes, BallotSources] = {}
+    return {
+        row.election: await with_ballot(connection, private, row, decode_draft(documents[row.election][0]), sources)
+        for row in rows
+    }
