@@ -1,6 +1,6 @@
 """A meeting in the terminal: how it is printed, and how the chair names its votes and members."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..client.links import linked_id
@@ -25,7 +25,7 @@ def status_of(vote: Fields) -> str:
 
 
 def meeting_text(meeting: Fields) -> str:
-    lines = [f"{meeting['title']} ({meeting['state']})", presence_text(meeting["presence"])]
+    lines = [f"{meeting['title']} ({meeting['state']})", *_sitting_lines(meeting), presence_text(meeting["presence"])]
     for number, vote in enumerate(meeting["votes"], 1):
         status = status_of(vote)
         waiting = [one["name"] for one in vote["trustees"] if one["status"] == "invited" and status == "draft"]
@@ -37,6 +37,13 @@ def meeting_text(meeting: Fields) -> str:
     if business := meeting.get("open_business"):
         lines += open_business_lines(meeting, business)
     return "\n".join(lines)
+
+
+def _sitting_lines(meeting: Fields) -> Iterator[str]:
+    for sitting in meeting.get("sittings", ()):
+        quorum = "those present" if sitting["quorum"] is None else f"{sitting['quorum']} by {meeting['quorum_by']}"
+        details = ", ".join(filter(None, [sitting["opens_at"], sitting["place"], f"quorum: {quorum}"]))
+        yield f"sitting {sitting['number']}: {details}"
 
 
 def presence_text(presence: Fields) -> str:

@@ -1,6 +1,10 @@
 """Requests in a meeting of the three voters in `drafting.py`."""
 
+import json
+import re
+
 from tests.support.drafting import WEIGHTS
+from tests.support.waiting import PATIENCE_S
 
 
 def motion(text, **rules):
@@ -28,3 +32,15 @@ async def count_hands(vote, ballots):
     ]
     await vote.post("/paper/ballots", batches=batches)
     return await vote.results()
+
+
+async def first_event(town, meeting, name):
+    """Returns what the meeting's stream first tells its chair under this name."""
+    headers = {"Authorization": f"Bearer {town.organiser_account.api.bearer}"}
+    received = b""
+    async with town.line.stream(0, f"/api/meetings/{meeting}/events", headers, PATIENCE_S) as chunks:
+        async for chunk in chunks:
+            received += chunk
+            if event := re.search(rf"^event: {name}\n(?:.+\n)*?data: (.*)\n".encode(), received, re.MULTILINE):
+                return json.loads(event[1])
+    raise AssertionError(f"the stream ended without {name}")

@@ -1,6 +1,5 @@
 """Later sittings of a meeting, procedural motions, and the notice that tells the members."""
 
-import json
 import re
 from dataclasses import dataclass
 
@@ -9,7 +8,7 @@ import pytest
 from ballot.ledger.format.base64url import unb64
 from tests.support.coded import in_days
 from tests.support.drafting import WEIGHTS, Committee, Vote, contest, during_upgrade, refused
-from tests.support.meetings import MOTION, count_hands, motion, open_business
+from tests.support.meetings import MOTION, count_hands, first_event, motion, open_business
 from tests.support.minutes import minutes_text
 from tests.support.waiting import until
 
@@ -68,11 +67,9 @@ class Room:
         weights = [voter["weight"] for voter in (await vote.get("/roll"))["voters"]]
         return verdict_of(await count_hands(vote, answers or dict.fromkeys(weights, YES)))
 
-    async def presence_event(self):
-        async for name, data in self.committee.town.organiser_account.api.events(f"/api/meetings/{self.id}/events"):
-            if name == "presence":
-                return json.loads(data)
-        raise AssertionError("the stream ended")
+    async def has_lost_quorum(self):
+        await self.committee.town.caught_up()
+        return (await first_event(self.committee.town, self.id, "presence"))["lost_quorum"]
 
     async def minutes(self, language="en"):
         return " ".join((await minutes_text(self.committee.town.organiser, unb64(self.id), language)).split())
@@ -86,7 +83,7 @@ def verdict_of(results):
 
 
 def has_in_order(text, *phrases):
-    return re.search(".*".join(map(re.escape, phrases)), text)
+    return re.search(".*".join(map(re.escape, phrases)), text, re.DOTALL)
 
 
 async def test_a_meeting_that_lost_its_quorum_adjourns_and_decides_a_week_later(committee):
@@ -170,10 +167,10 @@ async def test_a_sitting_is_corrected_only_in_the_adjournment_in_which_it_was_ca
     await room.adjourn()
     for number in (1, 3, 501):
         assert (await refused(room.call(number, None))).refusal == "UnknownSitting"
-    assert (await refused(room.ask("PUT", "/sittings/2", {"place": "The library"}))).refusal == "BadRequest"
+    assert (await refused(room.ask("PUT", "/sittings/2", {"place": "The library"}))).refusal == "MalformedBody"
     assert (await refused(room.call(2, "most"))).refusal == "BadDefinition"
     with during_upgrade():
-        assert (await refused(room.call(2, None))).refusal == "UpgradePending"
+        assert (await refused(room.call(2, None))).refusal == "UpgradeNeeded"
     await room.call(2, 1, place="The libary")
     assert (await room.call(2, 2, place="The libary"))["presence"]["needed"] == 2
     await room.resume(1)
@@ -189,10 +186,10 @@ async def test_only_those_who_left_this_sitting_have_lost_its_quorum(committee):
     await room.adjourn()
     await room.call(2, 2)
     await room.resume(1)
-    assert not (await room.presence_event())["lost_quorum"]
+    assert not await room.has_lost_quorum()
     await room.mark(2)
     await room.mark(1, present=False)
-    assert (await room.presence_event())["lost_quorum"]
+    await until(room.has_lost_quorum)
 
 
 async def test_only_a_motion_that_says_so_is_procedural(committee):
@@ -223,40 +220,39 @@ async def test_the_notice_reaches_everybody_each_time_and_the_invitation_only_ne
     room = await Room.planned(committee, title="Spring meeting")
     member_list = Vote(committee, room.id)
     accounts = await room.add_vote(MOTION)
-    rules = {"needs": ">1/2", "ties": "open"}
+    rules = {"needs": ">=2/3", "ties": "open"}
     office = contest("Treasurer", "Ada", "Bo", "Cy", "Di", method="plurality", rules=rules)
     treasurer = await committee.add_vote(room.id, contests=[office])
     levy = await room.add_vote(motion("That the levy be 100"))
 
+    def inboxes():
+        return [committee.town.letters("Spring meeting", voter.email) for voter in committee.voters]
+
     async def mail(kind, count):
+        """Orders a mail, waits until everybody has had so many, and returns the newest."""
+
+        async def have_all():
+            return list(map(len, inboxes())) == [count] * len(WEIGHTS)
+
         await member_list.post("/mail", kind=kind)
         await committee.town.settled()
-
-        async def letters():
-            return [committee.town.letters("Spring meeting", voter.email) for voter in committee.voters]
-
-        await until(lambda: _have(letters, count))
-        return (await letters())[0][-1].get_body(("plain",)).get_content()
+        await until(have_all)
+        return inboxes()[0][-1].get_body(("plain",)).get_content().replace("\r", "")
 
     assert "quorum" not in await mail("invitation", 1)
     assert "1. That the accounts" in await mail("meeting", 2)
     await room.begin(*WEIGHTS)
     await room.hold(accounts)
-    await room.hold(treasurer, {weight: [[]] for weight in WEIGHTS})
+    await room.hold(treasurer, {1: [[0]], 2: [[1]], 4: [[2]]})
     await room.add_vote(motion("Replace 100 by 80"), amends=levy.id)
     await room.add_vote(ADJOURN, procedural=True)
     await room.adjourn()
     await room.call(2, "1/2", opens_at="2040-05-08T18:00:00Z", place="The library")
     text = await mail("meeting", 3)
-    items = ["2. Treasurer\n3. That the levy be 100\n3.1 Replace 100 by 80\n"]
-    assert has_in_order(text.replace("\r", "").replace("\n", "|"), "8 May 2040", "The library", "quorum: 2")
-    assert items[0] in text.replace("\r", "") and "accounts" not in text and "be adjourned" not in text
+    assert has_in_order(text, "8 May 2040", "The library", "quorum: 2")
+    assert "still open:\n2. Treasurer\n3. That the levy be 100\n3.1 Replace 100 by 80\n\n" in text, text
     assert (await member_list.post("/mail/preview", kind="meeting"))["text"].count("3.1 Replace") == 1
     assert await mail("invitation", 3) == text
 
     election = await committee.draft(questions=[MOTION])
     assert (await refused(election.post("/mail", kind="meeting"))).refusal == "UnknownMail"
-
-
-async def _have(letters, count):
-    return [len(own) for own in await letters()] == [count] * len(WEIGHTS)

@@ -37,8 +37,14 @@ LOST = Draft("CodeFileLost", {"election": MEETING})
 RETRACTED = Draft("AttendanceRetracted", {"election": MEETING, "voter": PRESENT[0].voter})
 ADJOURNED = Draft("MeetingAdjourned", {"election": MEETING, "by": b"o" * 16})
 RESUMED = Draft("MeetingResumed", {"election": MEETING, "by": b"o" * 16})
+QUORUM_CHANGED = Draft("MeetingCalled", {"election": MEETING, "quorum": "1", "quorum_by": "heads"})
 TELLER = b"t" * 16
 SMUGGLED = Draft("VotersAdded", {"election": MEETING, "voters": [(b"x" * 16, 1)]})
+
+
+def sitting(number: int = 2, quorum: str = "") -> Draft:
+    fields = {"election": MEETING, "by": ORGANISER, "number": number, "quorum": quorum, "opens_us": 0}
+    return Draft("SittingCalled", fields)
 
 
 def tellers(election: bytes = ELECTION, by: bytes = ORGANISER) -> Draft:
@@ -141,6 +147,24 @@ MEETING_ATTACKS: dict[str, Attack] = {
     ),
     "a member arrives at an adjourned meeting": on_meeting(
         "InvalidAdjournment", insert("MeetingBegan", ADJOURNED), "AttendanceChanged"
+    ),
+    "a sitting is called after a vote, without an adjournment": on_meeting(
+        "InvalidSitting", insert("ElectionOpened", sitting()), "SittingCalled"
+    ),
+    "a sitting is left out": on_meeting("InvalidSitting", insert("MeetingBegan", sitting(3)), "SittingCalled"),
+    "a sitting is called before its meeting has begun": on_meeting(
+        "OutsideMeeting", insert("VoteAdded", sitting()), "SittingCalled"
+    ),
+    "the quorum of a second call is changed": on_meeting(
+        "InvalidSitting", before_the_vote(sitting(), sitting(quorum="1")), "SittingCalled"
+    ),
+    "the quorum of a sitting is changed after it began": on_meeting(
+        "InvalidSitting",
+        before_the_vote(ADJOURNED, sitting(), RESUMED, ADJOURNED, sitting(quorum="1"), RESUMED),
+        "SittingCalled",
+    ),
+    "the first quorum is changed after a second call": on_meeting(
+        "InvalidSitting", before_the_vote(sitting(), QUORUM_CHANGED), "MeetingCalled"
     ),
     "an election that is no meeting gets tellers": Attack(
         "InvalidTellers", insert("ElectionOpened", tellers()), "TellersChanged"
