@@ -13,7 +13,7 @@ from ballot.client.trust import UnconfirmedRecovery, Untrusted
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import orders
 from tests.support.api.keyed_script import AFTER_A_RESTORE, Script
-from tests.support.coded import Coded, in_days
+from tests.support.coded import BLINDED, Coded, in_days
 from tests.support.in_process import InProcessCluster
 from tests.support.meetings import MOTION
 from tests.support.minutes import minutes_text
@@ -150,7 +150,8 @@ async def test_a_credential_of_another_weight_is_refused(town):
     await town.organiser.resume(election)
     owner, trusted = await heavy.seal(election, 0)
     voter = light.voter()
-    voter.keep(owner.secrets(trusted))
+    # His own blinded message may be larger than the modulus of her registrar, and would then be refused for that.
+    voter.keep(replace(owner.secrets(trusted), blinded=BLINDED))
     assert await refusal(voter.cast(trusted, 0)) == "BadCredential"
     assert (await town.organiser.election(election))["issued"] == 0
 
