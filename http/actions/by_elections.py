@@ -7,7 +7,7 @@ from falcon.asgi import Request
 
 from ...ledger.format.base64url import b64
 from ...projections.elections import queries
-from ...projections.meetings.open_business import open_business_of
+from ...projections.results.open_business import open_business_of
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.drafts.questions.as_contests import contests_of
 from ...voting.vote_links import by_election_id

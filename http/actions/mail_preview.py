@@ -25,7 +25,7 @@ from ...projections.mail import mail_views
 from ...projections.mail.call_mail import CALL_KINDS, with_call
 from ...projections.mail.correction_notes import with_corrections
 from ...projections.mail.mail_budget import expected_invitations
-from ...projections.meetings.notice import read_notice
+from ...projections.mail.meeting_notice import read_notice
 from ...projections.results.results import with_result
 from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.drafts.draft import ElectionDraft

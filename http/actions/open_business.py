@@ -8,7 +8,7 @@ from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.meetings import meetings
 from ...projections.meetings.meetings import MeetingRow
-from ...projections.meetings.open_business import derive_business, read_votes
+from ...projections.results.open_business import derive_business, read_votes
 from ...voting.life_cycle import DRAFT
 from ...voting.meetings.open_business import NONE_AT_RISK, BusinessEntry, MeetingVote
 from ...voting.meetings.presence import presence

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from ...ledger.format.base64url import unb64
 from ...projections.meetings.meetings import MeetingRow
-from ...projections.meetings.open_business import open_business_of
+from ...projections.results.open_business import open_business_of
 from ...voting import commands as c
 from ...voting.election.sittings import MOST_SITTINGS, SECOND_SITTING
 from ...voting.meetings.presence import written_quorum

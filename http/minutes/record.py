@@ -14,11 +14,11 @@ from ...projections.elections.related import conclusion_times
 from ...projections.elections.remarks import newest_remarks
 from ...projections.meetings import agenda, meetings
 from ...projections.meetings.lineage import read_lineage
-from ...projections.meetings.open_business import open_business_of
 from ...projections.meetings.past_presence import SittingAttendance, attendance_by_sitting, presence_at_declarations
 from ...projections.meetings.sittings import read_adjournments
 from ...projections.results import decisions
 from ...projections.results.decisions import rulings_of
+from ...projections.results.open_business import open_business_of
 from ...projections.roll import franchises, paper
 from ...projections.roll.erased import has_erasures, roll_erased_us
 from ...projections.roll.replacements import newest_ids

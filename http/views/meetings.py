@@ -12,11 +12,11 @@ from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.elections.contacts import current_contact
 from ...projections.elections.rounds import awaited_vote
+from ...projections.mail.meeting_notice import read_notice
 from ...projections.meetings import meetings
 from ...projections.meetings.agenda import agenda_at, invited_ids
 from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.meetings import MeetingRow, State
-from ...projections.meetings.notice import read_notice
 from ...projections.meetings.sittings import read_spans
 from ...projections.roll import proxies
 from ...voting.codes import fingerprint_in

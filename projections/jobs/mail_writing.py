@@ -34,8 +34,8 @@ from ..elections.trustees import sole_holder
 from ..mail.call_mail import CALL_KINDS, with_call
 from ..mail.correction_notes import with_corrections
 from ..mail.mail_views import RESULTS
+from ..mail.meeting_notice import read_notice
 from ..mail.restore_mail import resumption_values
-from ..meetings.notice import read_notice
 from ..results.results import with_result
 from ..roll import personal_links
 from . import mail_due

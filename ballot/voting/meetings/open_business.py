@@ -130,16 +130,13 @@ class OpenBusiness:
     vacancies: list[VacantSeats] = field(default_factory=list)
 
 
-def open_business(
-    votes: Sequence[MeetingVote], agenda: Sequence[str], reached: int, minuted: Set[str] = frozenset()
-) -> OpenBusiness:
+def open_business(votes: Sequence[MeetingVote], agenda: Sequence[str], passed: Set[str]) -> OpenBusiness:
     """Lists what is due. `votes` begin with those that were opened, in that order.
 
-    `agenda` has the ids of all items and votes. The meeting has passed the first `reached` of them, and has
-    dealt with those that were `minuted`.
+    `agenda` has the ids of all items and votes. Of those without a vote, the meeting has dealt with the `passed`.
     """
     meeting = _Meeting({vote.id: vote for vote in votes})
-    entries = [*meeting.running(), *meeting.unsettled(), *meeting.remaining(agenda, {*agenda[:reached], *minuted})]
+    entries = [*meeting.running(), *meeting.unsettled(), *meeting.remaining(agenda, passed)]
     return OpenBusiness(entries, list(meeting.vacancies()))
 
 

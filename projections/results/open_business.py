@@ -10,15 +10,15 @@ from ...voting.meetings.open_business import MeetingVote, OpenBusiness, open_bus
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..elections import corrections, queries
-from ..elections.drafts import read_drafts
 from ..elections.queries import ElectionRow
-from ..results.amendments import amendment_mismatches
-from ..results.decisions import decided, unopposed_in_draft
+from ..meetings import meetings
+from ..meetings.agenda import agenda_at, cancelled_before_end, minuted_items
+from ..meetings.lineage import read_lineage
+from ..meetings.meetings import MeetingRow
 from ..roll.replacements import newest_ids
-from . import meetings
-from .agenda import agenda_at, cancelled_before_end, minuted_items
-from .lineage import read_lineage
-from .meetings import MeetingRow
+from .amendments import amendment_mismatches
+from .decisions import decided, unopposed_in_draft
+from .drafts import read_drafts
 
 
 async def open_business_of(connection: Connection, private: PrivateReader, meeting: MeetingRow) -> OpenBusiness:
@@ -40,7 +40,7 @@ async def derive_business(
     held_votes = {row.election for row in rows if row.eid or row.declared_us}
     passed_items = agenda.passed(held_votes, {unb64(vote.id) for vote in votes if vote.draft.procedural})
     passed_items |= await minuted_items(connection, private, meeting, agenda)
-    return open_business(votes, [b64(item.id) for item in agenda.items], 0, set(map(b64, passed_items)))
+    return open_business(votes, [b64(item.id) for item in agenda.items], set(map(b64, passed_items)))
 
 
 async def read_votes(

@@ -7,8 +7,8 @@ from ...voting.drafts.documents import decode_draft
 from ...voting.drafts.draft import ElectionDraft
 from ..db.private import PrivateReader
 from ..db.rows import Connection
-from ..results.ballot_sources import with_ballot
-from .queries import ElectionRow
+from ..elections.queries import ElectionRow
+from .ballot_sources import with_ballot
 
 
 async def read_documents(

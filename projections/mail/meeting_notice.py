@@ -14,12 +14,12 @@ from ...voting.vote_links import Lineage
 from ..db.private import PrivateReader
 from ..db.rows import Connection
 from ..elections import queries
-from ..elections.drafts import read_drafts
-from . import meetings
-from .agenda import agenda_at, as_invited, is_dropped
-from .lineage import read_lineage
-from .open_business import open_business_of
-from .sittings import read_adjournments
+from ..meetings import meetings
+from ..meetings.agenda import agenda_at, as_invited, is_dropped
+from ..meetings.lineage import read_lineage
+from ..meetings.sittings import read_adjournments
+from ..results.drafts import read_drafts
+from ..results.open_business import open_business_of
 
 
 async def read_notice(
