@@ -128,6 +128,7 @@ def everything() -> list[c.Command]:
             *(c.AbandonCount(vote.election), c.EraseNodeKeys(vote.election, 1, 1)),
             vote.retract(vote.voters[0]),
             vote.adjourn(),
+            vote.call_sitting(),
             vote.adjourn(False),
             vote.lose_code_file(),
             vote.end(),

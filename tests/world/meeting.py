@@ -73,6 +73,9 @@ class Vote(Life):
     def adjourn(self, adjourned: bool = True) -> c.AdjournMeeting:
         return c.AdjournMeeting(self.command("adjourn", adjourned), self.meeting.election, self.organiser, adjourned)
 
+    def call_sitting(self) -> c.CallSitting:
+        return c.CallSitting(self.command("sitting"), self.meeting.election, self.organiser, 2, "", 0)
+
     def appoint_teller(self, who: str = "teller", *, appointed: bool = True) -> c.AppointTeller:
         command = self.command("teller", who, appointed)
         return c.AppointTeller(command, self.election, self.organiser, self.user(who), appointed)

@@ -68,12 +68,12 @@ class ElectionDraft(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     derived_from: int | msgspec.UnsetType = UNSET
     vacancies: list[Vacancy] | msgspec.UnsetType = UNSET
     across_meeting: bool | msgspec.UnsetType = UNSET  # Of a vote: its meeting has `one_office`.
-    procedural: bool | msgspec.UnsetType = UNSET  # Of a motion: its meeting's quorum does not bind it.
-    # Each of these has an item for every question.
+    # Each of the next four has an item for every question.
     question_ids: list[QuestionIds] | msgspec.UnsetType = UNSET
     continues: list[int | None] | msgspec.UnsetType = UNSET  # The number of a question of `first_round`.
     nominees: list[str] | msgspec.UnsetType = UNSET  # Whom a Yes/No question elects.
     respelled: list[dict[str, str]] | msgspec.UnsetType = UNSET  # The names in `first_round`, by the new ones.
+    procedural: bool | msgspec.UnsetType = UNSET  # Of a motion: its meeting's quorum does not bind it.
 
     @property
     def takes_nominations(self) -> bool:

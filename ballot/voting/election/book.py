@@ -109,6 +109,8 @@ TOPIC_ORDER = (
     "election.count",
     "election.rulings",
     "*",
+    "election.meetings",
+    "election.sittings",
     "election.acts",
     "election.ordering",
 )

@@ -29,7 +29,7 @@ class NoticeItem(msgspec.Struct, frozen=True):
 class MeetingNotice(msgspec.Struct, frozen=True):
     """What an invitation to the meeting's newest sitting says."""
 
-    sitting: int = 1
+    sitting: Annotated[int, doc("Its number, from 1.")] = 1
     opens_at: datetime | None = None
     place: str = ""
     chair: str = ""

@@ -10,6 +10,7 @@ import pytest
 from ballot.replay.audit.decisions import has_quorum
 from ballot.voting.definitions.meeting import Census, InMeeting
 from ballot.voting.franchise import Franchise
+from ballot.voting.tables import Meeting
 
 
 @pytest.mark.parametrize(
@@ -18,7 +19,8 @@ from ballot.voting.franchise import Franchise
 )
 def test_a_quorum_is_held_against_the_heads_or_the_weight_of_the_roll(quorum, by, verdict):
     """Three of ten members are present, and each has the weight five."""
-    state = Mock(**{"tables.get.return_value": SimpleNamespace(quorum=quorum, quorum_by=by)})
-    election = Mock(franchises=lambda: Counter({Franchise(Decimal(5), ""): 3}))
+    rows = {Meeting: Meeting(b"m", quorum, by)}
+    state = Mock(**{"tables.get": lambda table, *_: rows.get(table)})
+    election = Mock(franchises=lambda: Counter({Franchise(Decimal(5), ""): 3}), **{"row.opened_at": 9})
     election.definition = SimpleNamespace(meeting=InMeeting("", [Census("", 5, 0, 10)]))
     assert has_quorum(state, election) is verdict
