@@ -14,7 +14,7 @@ from ..voting.definitions.moment import from_time, to_time, zone_of
 from ..voting.drafts.draft import ElectionDraft
 from ..voting.election.branding import NO_BRANDING, Branding
 from ..voting.further_rounds.lone_candidate import is_yes_no
-from ..voting.meetings.notice import MeetingNotice
+from ..voting.meetings.notice import NO_NOTICE, MeetingNotice
 from ..voting.scheme import DEFAULT_SCHEME, scheme_named
 from .letter import ANYBODY, Addressee, Kind, Language, Letter, Letterhead, letter, placeholders, word
 from .results import OtherOffice, result_paragraphs
@@ -54,7 +54,7 @@ class Occasion(NamedTuple):
     branding: Branding = NO_BRANDING
     withdrawn: Sequence[str] = ()  # The names of candidates,
     reinstated: Sequence[str] = ()  # also of those who stand again.
-    meeting: MeetingNotice | None = None
+    meeting: MeetingNotice = NO_NOTICE
     why: str = ""  # It was cancelled.
     positions: Sequence[str] = ()  # For which members may nominate.
     other_offices: Sequence[OtherOffice] = ()
@@ -86,7 +86,7 @@ class Occasion(NamedTuple):
             "positions": "\n".join(self.positions),
             "outcome": "\n\n".join([*self._result(kind, language), *([] if kind == "conclusion" else named)]),
         }
-        known |= _meeting_values(self.meeting or MeetingNotice(), zone, language) if kind == "meeting" else {}
+        known |= _meeting_values(self.meeting, zone, language) if kind == "meeting" else {}
         return {name: value for name, value in known.items() if name in placeholders(kind, language)}
 
     def _result(self, kind: Kind, language: Language) -> Iterator[str]:

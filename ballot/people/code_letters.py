@@ -14,17 +14,19 @@ from typing import Any, Literal, NamedTuple
 
 import msgspec
 
+from ..client.api import Refused
+from ..client.chair import Chair
 from ..http.pages.single_file import filled_page
 from ..mail.address import address_within
 from ..mail.layout import Paragraph, as_html, as_text
-from ..mail.letter import Letter
-from ..mail.notices import moment
+from ..mail.letter import Language, Letter
+from ..mail.notices import moment, quorum_sentence
 from ..voting.definitions.moment import from_time, zone_of
 from ..voting.definitions.question import Question
 from ..voting.definitions.unopposed import Unopposed
 from ..voting.election.branding import Branding
 from ..voting.harmless import csv_file
-from ..voting.meetings.notice import item_wording
+from ..voting.meetings.notice import NO_NOTICE, MeetingNotice, NoticeItem, item_wording
 from ..voting.scheme import is_named_vote
 
 WEB = Path(__file__).parents[1] / "web"
@@ -50,25 +52,26 @@ class CodeLetter(NamedTuple):
     link: str
 
 
-class Notice(NamedTuple):
-    """What the invitation to a meeting says of it. Each item has its title, and below it its wording."""
+def first_notice(meeting: Mapping[str, Any]) -> MeetingNotice:
+    """Derives the notice from a meeting as its committee sees it, for a server before 0.9.0 that gives none."""
+    agenda = meeting["agenda"]
+    votes = {vote["id"]: vote for vote in meeting["votes"]}
+    items = []
+    for number, item in enumerate(agenda["items"], 1):
+        vote = votes.get(item["id"], {})
+        questions = msgspec.convert(vote.get("questions", []), list[Question])
+        unopposed = msgspec.convert(vote.get("unopposed", []), list[Unopposed])
+        items.append(NoticeItem(str(number), item_wording(item["title"], item["text"], questions, unopposed)))
+    return MeetingNotice(place=agenda["place"], chair=agenda["chair"], items=items)
 
-    place: str = ""
-    chair: str = ""
-    items: Sequence[str] = ()
 
-    @classmethod
-    def of(cls, meeting: Mapping[str, Any]) -> "Notice":
-        """From the meeting as the API shows it to its committee."""
-        agenda = meeting["agenda"]
-        votes = {vote["id"]: vote for vote in meeting["votes"]}
-        items = []
-        for item in agenda["items"]:
-            vote = votes.get(item["id"], {})
-            questions = msgspec.convert(vote.get("questions", []), list[Question])
-            unopposed = msgspec.convert(vote.get("unopposed", []), list[Unopposed])
-            items.append(item_wording(item["title"], item["text"], questions, unopposed))
-        return cls(agenda["place"], agenda["chair"], items)
+async def notice_of(chair: Chair) -> MeetingNotice:
+    try:
+        return msgspec.convert(await chair.notice(), MeetingNotice)
+    except Refused as refused:
+        if refused.status != 404:
+            raise
+    return first_notice(await chair.show())
 
 
 class LetterBatch(NamedTuple):
@@ -78,7 +81,7 @@ class LetterBatch(NamedTuple):
     fingerprint: bytes
     letters: Sequence[CodeLetter]
     branding: Mapping[str, Any] | None = None
-    notice: Notice = Notice()
+    notice: MeetingNotice = NO_NOTICE
     phone: str = ""
 
 
@@ -92,7 +95,7 @@ def letters_page(batch: LetterBatch, paper: str, window: str) -> bytes:
         "phone": batch.phone,
         "fingerprint": batch.fingerprint.hex(),
         "branding": batch.branding,
-        "notice": batch.notice._asdict(),
+        "notice": msgspec.to_builtins(batch.notice),
         "paper": paper,
         "window": window,
         "letters": [letter._asdict() for letter in batch.letters],
@@ -126,6 +129,8 @@ def as_mail(batch: LetterBatch, letter: CodeLetter) -> Letter:
     if is_meeting:
         words = words | {key.removeprefix("meeting."): text for key, text in words.items() if "meeting." in key}
     is_named = is_named_vote(election.get("scheme", "")) and not is_meeting
+    if batch.notice.sitting > 1:
+        election = {**election, "opens_at": msgspec.to_builtins(batch.notice.opens_at)}
     opens = "" if election["status"] == "open" else _moment(election, "opens_at")
     closes = _moment(election, "closes_at") or words["by_hand"].template
     values = letter._asdict() | {
@@ -141,7 +146,7 @@ def as_mail(batch: LetterBatch, letter: CodeLetter) -> Letter:
         Paragraph([words["link"]], values),
         Paragraph([words["type"], Template("$code"), *[words["number"]] * bool(letter.number)], values),
         Paragraph([words["opens"]] * bool(opens), {"time": opens}),
-        *(_notice(batch.notice, words) if is_meeting else ()),
+        *(_notice(batch.notice, words, language) if is_meeting else ()),
         Paragraph([] if is_meeting else [words["closes"]], {"time": closes}),
         Paragraph([words["both"]] * (election["way"] == "both"), values),
         Paragraph([words["secret"], *[words["named"]] * is_named], values),
@@ -154,12 +159,15 @@ def as_mail(batch: LetterBatch, letter: CodeLetter) -> Letter:
     return Letter(subject, as_text(paragraphs), html, organisation, address_within(contact), branding.logo)
 
 
-def _notice(notice: Notice, words: Mapping[str, Template]) -> list[Paragraph]:
+def _notice(notice: MeetingNotice, words: Mapping[str, Template], language: Language) -> list[Paragraph]:
     where = {"place": notice.place, "chair": notice.chair}
-    items = "\n".join(f"{number}. {item}" for number, item in enumerate(notice.items, 1))
+    quorum = quorum_sentence(notice, language)
+    items = "\n".join(item.line for item in notice.items)
+    heading = words["open_business" if notice.was_adjourned else "agenda"]
     return [
         Paragraph([words[name] for name, text in where.items() if text], where),
-        Paragraph([words["agenda"], Template("$items")] if items else [], {"items": items}),
+        Paragraph([Template("$quorum")] if quorum else [], {"quorum": quorum}),
+        Paragraph([heading, Template("$items")] if items else [], {"items": items}),
     ]
 
 

@@ -19,9 +19,10 @@ from ..replay.command_group import CommandGroup
 from ..replay.options import accept_option, genesis_option
 from ..voting.codes import Link, write_link
 from ..voting.definitions.way import Way
+from ..voting.meetings.notice import NO_NOTICE
 from .agenda import is_a_meeting
 from .code_keeping import Keeping, keeping, named, signing_options, told_apart
-from .code_letters import CodeLetter, LetterBatch, LetterKind, Notice, letters_page, merge_sheet
+from .code_letters import CodeLetter, LetterBatch, LetterKind, letters_page, merge_sheet, notice_of
 from .code_roll import enrol
 from .code_sending import Sending, account_options
 from .log_memory import trusted_log
@@ -281,7 +282,7 @@ class _Wanted:
             raise NotReady("there is no letter to write: none of these voters has a code that waits to be used")
         found.sort(key=lambda letter: in_order(letter._asdict() | {"id": letter.code}))
         is_meeting = is_a_meeting(compared.election)
-        notice = Notice.of(await held.organiser.chair(compared.id).show()) if is_meeting else Notice()
+        notice = await notice_of(held.organiser.chair(compared.id)) if is_meeting else NO_NOTICE
         phone = held.keeper.file.phone
         return LetterBatch(compared.election, compared.issuer.fingerprint, found, await _branding(held), notice, phone)
 

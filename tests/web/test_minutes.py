@@ -263,9 +263,9 @@ async def test_paper_slips_are_a_secret_ballot_and_the_tellers_are_named(town):
     in_order(
         await minutes_text(organiser, chair.meeting),
         """
-        Tellers | Tilda Thiel | 1. Motion A? | The ballot was secret.
-        2. Motion B? | secret, except for those who raised their hands.
-        3. Motion C? | Those who raised their hands voted openly. 1 ballot was not secret
+        Tellers | Tilda Thiel | Votes were by secret ballot, unless these minutes say otherwise. | 1. Motion A?
+        2. Motion B? | The vote was not secret for everybody: 2 votes were by show of hands.
+        3. Motion C? | 6 votes were by show of hands and 1 ballot can be traced to its voter.
         Motion A? | Of these, 7 voted on paper slips. | Motion B? | 5 voted on paper slips and 2 by show of hands.
         """,
     )

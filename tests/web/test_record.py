@@ -119,7 +119,7 @@ async def test_a_meetings_minutes_have_shares_secrecy_cancellations_and_changes_
     listed = ["Voters taken off the list: 2.", "began (entitled: 8), the result would read: “Not carried.”"]
     stated = [*listed, "Shares present: 4.5 of 7.5 (60", "The meeting was cancelled.", "This vote was cancelled"]
     for form in (paper, await minutes_text(organiser, chair.meeting)):
-        assert missing([*stated, "ballot was not secret"], form) == []
+        assert missing([*stated, "ballot can be traced to its voter"], form) == []
     assert paper.count(listed[0]) == 1
 
 

@@ -39,6 +39,9 @@ class MeetingNotice(msgspec.Struct, frozen=True):
     items: list[NoticeItem] = []
 
 
+NO_NOTICE = MeetingNotice()
+
+
 def item_wording(
     title: str, text: str = "", questions: Iterable[Question] = (), unopposed: Iterable[Unopposed] = ()
 ) -> str:
