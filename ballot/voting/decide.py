@@ -102,7 +102,10 @@ class _Overlay:
 
     def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
         place = row.table, key
+        if (changes := self._changes.get(place)) is None:
+            return self._before.get(row, *key)
         current_row = self._rows[place] if place in self._rows else self._before.get(row, *key)
-        for index, change in self._changes.pop(place, ()):
+        for index, change in changes:
             current_row = self._rows[place] = merge(current_row, change, index)
+        changes.clear()
         return cast("R | None", current_row)

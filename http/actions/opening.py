@@ -193,8 +193,8 @@ async def prepare(
     leaves = called.leaves if called else await _own_leaves(services, row)
     voters = await services.ask(_checked_voters, row, drafted, leaves)
     add_keys = await actions_of(drafted.scheme).prepare_keys(services, row.election, drafted, sorted(voters))
-    if called and (is_signed or not called.fits_one_command):  # Whoever signs reads the roll, to compare it.
-        called = await called.record_ahead(services, user)
+    if called:
+        called = await called.record_ahead(services, user, is_signed=is_signed)
     tree, last = await list_roll(services, row, user, leaves, checked=bool(drafted.way))
     async with services.reading() as connection:
         meeting, members = await state_meeting(connection, row, drafted, called)

@@ -4,9 +4,9 @@ Apart from merging the groups of the meeting's list, this only reads. `voting/el
 one decision that records it all and opens the vote.
 """
 
+import dataclasses
 import hmac
 from collections.abc import Set
-from dataclasses import dataclass
 
 from msgspec.structs import replace
 
@@ -35,9 +35,12 @@ from .merging import merge_classes
 
 LONGEST_VOTE_US = 86_400_000_000
 """With codes a vote needs a closing time, to end even without the code file."""
+LARGE_LIST = 2000
+"""The roll call of a longer list keeps the leader so busy that it must not add the voters in the same step."""
+LARGE_LIST_PART = 250
 
 
-@dataclass(frozen=True, repr=False)
+@dataclasses.dataclass(frozen=True, repr=False)
 class RollCall:
     """What a vote is to open with."""
 
@@ -48,19 +51,27 @@ class RollCall:
     entitled: list[c.NewVoter]
     absent: list[bytes]  # They are on the vote's roll, and no longer entitled.
     leaves: Leaves
+    has_large_list: bool
 
     @property
     def fits_one_command(self) -> bool:
         return len(self.entitled) + len(self.absent) <= MAX_CALLED
 
-    async def record_ahead(self, services: Services, user: bytes) -> "RollCall":
-        """Records the roll before the opening, and returns what is left for that. Raises Refused, Unavailable."""
-        vote = self.vote.election
-        for start in range(0, len(self.absent), MAX_CALLED):
-            await services.record(c.CallRoll(vote, user, [], self.absent[start : start + MAX_CALLED]))
-        for start in range(0, len(self.entitled), MAX_CALLED):
-            await services.record(c.CallRoll(vote, user, self.entitled[start : start + MAX_CALLED], []))
-        return RollCall(self.vote, self.meeting_version, self.draft, self.draft_salt, [], [], self.leaves)
+    async def record_ahead(self, services: Services, user: bytes, *, is_signed: bool) -> "RollCall":
+        """Records the roll before the opening if that is needed, and returns what the opening has to name.
+
+        Whoever signs reads the roll, to compare it. Any other opening names its voters once more if they fit, since a
+        second request may have changed the roll in between. Raises Refused, Unavailable.
+        """
+        names_voters = self.fits_one_command and not is_signed
+        if self.has_large_list or not names_voters:
+            vote = self.vote.election
+            size = LARGE_LIST_PART if self.has_large_list else MAX_CALLED
+            for start in range(0, len(self.absent), size):
+                await services.record(c.CallRoll(vote, user, [], self.absent[start : start + size]))
+            for start in range(0, len(self.entitled), size):
+                await services.record(c.CallRoll(vote, user, self.entitled[start : start + size], []))
+        return self if names_voters else dataclasses.replace(self, entitled=[], absent=[])
 
     def command(self, opening: c.OpenElection) -> c.OpenMeetingVote:
         roll = c.CallRoll(opening.election, opening.organiser, self.entitled, self.absent)
@@ -102,7 +113,8 @@ async def call_roll(services: Services, row: queries.ElectionRow, user: bytes, *
         voters = await in_turns(lambda voter: replace(voter, weight=1), voters)
     leaves = Leaves()
     await in_turns(lambda new: leaves.add(new.voter, new.weight, new.salt, new.address, new.group, new.key), voters)
-    return RollCall(vote, listed.draft_changes, draft, salt, voters, sorted(on_roll - entitled), leaves)
+    absent = sorted(on_roll - entitled)
+    return RollCall(vote, listed.draft_changes, draft, salt, voters, absent, leaves, listed.roll_size > LARGE_LIST)
 
 
 async def require_callable(connection: Connection, listed: queries.ElectionRow, excluded: Set[bytes]) -> None:

@@ -5,6 +5,7 @@ No row holds a sum over a list. So the roll call names every member, and everybo
 """
 
 from collections.abc import Iterable, Sequence
+from functools import partial
 from typing import Annotated
 
 from msgspec import UNSET, Meta, UnsetType
@@ -87,20 +88,20 @@ def the_roll_call_counts_all_members_of_the_meeting(view: View, event: RollCalle
         raise Violation("StrangerOnRoll", detail, refusal="RollChanged")
     if event.entitled is not UNSET and event.entitled != encode_census(census(listed[voter][:3] for voter in voters)):
         raise Violation("MeetingDiffers", "the voters have other weights on the meeting's list", refusal="RollChanged")
+    _require_come_or_represented(view, event.meeting, voters)
 
 
-@rule()
-def the_entitled_came_or_are_represented(view: View, event: RollCalled, now_us: int) -> None:
+def _require_come_or_represented(view: View, meeting: bytes, voters: Iterable[bytes]) -> None:
     """People come and go while a vote opens, so a rule cannot ask for those who are present at this very entry."""
-    voters, proxies = _on_roll(view, event.election, event.members), view.get(t.ProxyCount, event.meeting)
-    absent = sum(not has_come(view, event.meeting, voter) for voter in voters)
+    proxies = view.get(t.ProxyCount, meeting)
+    absent = sum(not has_come(view, meeting, voter) for voter in voters)
     if absent > (proxies.given if proxies else 0):
         detail = "more voters never came to the meeting than have given a proxy: open the vote again"
         raise Violation("AbsentOnRoll", detail, refusal="RollChanged")
 
 
 def _on_roll(view: View, election: bytes, members: Iterable[bytes]) -> dict[bytes, tuple[str, int, int, bytes, bool]]:
-    rows = (view.get(t.Voter, election, member) for member in members)
+    rows = map(partial(view.get, t.Voter, election), members)
     return {row.voter: (row.group, row.weight, row.decimals, row.key, row.guest) for row in rows if row and row.weight}
 
 

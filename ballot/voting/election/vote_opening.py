@@ -42,7 +42,7 @@ VOTERS_PER_ENTRY = 100
 class CallRoll(Command, frozen=True):
     """Puts the `entitled` on the roll of a vote, as the meeting's list has them, and takes the `absent` off it.
 
-    It is sent by itself only if the roll is too long for one command, or has to be shown before it is signed.
+    It is sent by itself only if the roll or the meeting's list is long, or if the roll is to be signed.
     """
 
     election: bytes
