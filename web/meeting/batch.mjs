@@ -18,35 +18,47 @@ import { nameOf } from "../vote/protocol.mjs";
 /** More ballots or names than this are summed up. */
 export const FEW = 4;
 
+/** So many ballots are on their way at once. A browser opens only six connections to a server. */
+const AT_ONCE = 4;
+
+/** Sorts ballots by their members' ids. These are random, so the order tells nothing about names or answers. @param {Slip[]} slips */
+export const inCastingOrder = (slips) => [...slips].sort((first, second) => (first.member < second.member ? -1 : 1));
+
 export class Batch {
   /** @param {Round} round @param {Slip[]} slips */
   constructor(round, slips) {
     this.round = round;
-    // Ids are random, so the log's order tells nothing about names or answers.
-    this.slips = [...slips].sort((first, second) => (first.member < second.member ? -1 : 1));
+    this.slips = inCastingOrder(slips);
   }
 
   /**
-   * Casts one ballot after the other, and stops at the first that needs its voter. Each is stored before it is sent,
-   * like a single one, so none is lost or cast twice.
+   * Casts a few ballots at a time, and begins no further one once a ballot needs its voter. Each has its own requests,
+   * and is stored before it is sent, like a single one. So none is lost or cast twice.
    * @param {(slip: Slip) => Marks[] | null} marksFor It is asked just before each cast. Null leaves the ballot out.
    * @param {string} noticeSeen The organiser's notice that was on the screen.
    * @param {Record<number, string[]>} withdrawnSeen The withdrawals that were on the screen.
    */
   async cast(marksFor, noticeSeen, withdrawnSeen) {
-    const { round, slips } = this;
+    const { round } = this;
     const { seat } = round;
-    for (const [place, slip] of slips.entries()) {
-      // The stream may be lost without the page knowing, and a member may just have changed her answer.
-      if (place === 0 || seat.isStale || !seat.isLive) await seat.catchUp();
-      if (seat.round !== round || !round.isOpen) return;
-      const marks = slip.isBlank && marksFor(slip);
-      if (!marks) continue;
-      slips[place + 1]?.prepare();
-      await slip.castWith(marks, noticeSeen, withdrawnSeen);
-      const isStuck = slip.isBlank || ["sending", "stopped"].includes(slip.screen);
-      if (isStuck && round.slips.includes(slip)) return;
-    }
+    const queue = [...this.slips];
+    const castInTurn = async () => {
+      let wasOffline = false;
+      while (queue.length) {
+        if (wasOffline || seat.isStale || !seat.isLive) await seat.catchUp();
+        const slip = queue.shift();
+        if (!slip || seat.round !== round || !round.isOpen) return;
+        const marks = slip.isBlank && marksFor(slip);
+        if (!marks) continue;
+        await slip.castWith(marks, noticeSeen, withdrawnSeen);
+        const isStuck = slip.isBlank || ["sending", "stopped"].includes(slip.screen);
+        if (isStuck && round.slips.includes(slip)) queue.length = 0;
+        wasOffline = slip.isOffline;
+      }
+    };
+    // The stream may be lost without the page knowing, and a member may just have changed her answer.
+    await seat.catchUp();
+    await Promise.all(Array.from({ length: AT_ONCE }, castInTurn));
   }
 
   view() {

@@ -11,9 +11,9 @@ import { loadVoting } from "../lib/scheme/voter.mjs";
 import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
 import { oneAtATime, pauseMs } from "../ui/live.mjs";
-import { mayPass, online } from "../vote/paper.mjs";
+import { mayPass, newestCorrection, online } from "../vote/paper.mjs";
 import { loadForms } from "../vote/question.mjs";
-import { Batch } from "./batch.mjs";
+import { Batch, inCastingOrder } from "./batch.mjs";
 import { Slip } from "./slip.mjs";
 import { isVoid } from "./state.mjs";
 
@@ -104,9 +104,24 @@ export class Round {
   turnTo(slip) {
     this.chosen = slip;
     if (slip) this.holder?.prefill(slip);
-    this.slip?.prepare();
+    this.prepare();
     this.seat.page.turn();
   }
+
+  /** Makes what the waiting ballots need while their voter reads, beginning with the one on the screen. */
+  prepare() {
+    if (this.batch) return;
+    this.slip?.prepare();
+    this.#prepareInTurn();
+  }
+
+  /** Gives way to a cast, which needs the same lock. */
+  #prepareInTurn = oneAtATime(async () => {
+    for (const slip of inCastingOrder(this.slips)) {
+      if (this.batch || !this.slip?.isBlank || this.seat.round !== this) return;
+      await slip.prepare();
+    }
+  });
 
   /** The other ballots that wait and ask the same as the one on the screen. */
   get alike() {
@@ -133,7 +148,7 @@ export class Round {
       await this.batch.cast(marksFor, noticeSeen, withdrawnSeen);
     } finally {
       this.batch = null;
-      this.slip?.prepare();
+      this.prepare();
       this.seat.page.turn();
     }
     if (this.slip && slips.includes(this.slip)) this.#scrollToCorrection(withdrawnSeen);
@@ -235,7 +250,8 @@ export class Round {
     }
     [this.shown, this.#voted, this.#ticks] = [shown, voted, shown.on_paper];
     await this.#deal(voters);
-    this.slip?.prepare();
+    this.hearOfCorrection(newestCorrection(shown));
+    this.prepare();
     // The stream may have told of more while this answer was on its way.
     const { own, turnout = {} } = seat.known;
     const hasMissedTicks = turnout !== turnoutBefore && this.hasOutdatedWarning(turnout);

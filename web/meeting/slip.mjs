@@ -118,8 +118,8 @@ export class Slip extends Paper {
   }
 
   /** Begins what the cast needs, and shows a new notice or withdrawal. Nothing is used up. */
-  prepare() {
-    if (this.isBlank) this.#readCorrections().catch(() => {}); // The cast tries again, and tells.
+  async prepare() {
+    if (this.isBlank) await this.#readCorrections().catch(() => {}); // The cast tries again, and tells.
   }
 
   #believe() {
@@ -143,7 +143,7 @@ export class Slip extends Paper {
 
   /**
    * Returns the election with every correction that the page has heard of, or null if the member has no ballot in it.
-   * A stream can stall unnoticed, so a cast also `asksServer`.
+   * A stream can stall unnoticed, so a cast also `asksServer`, unless its batch has just done so.
    */
   async #readCorrections({ asksServer = false } = {}) {
     if (!(await this.#believe())) return null;
@@ -165,6 +165,12 @@ export class Slip extends Paper {
     this.round.holder?.takeWithdrawals(election.corrected?.withdrawn ?? {}, this.#correctedAt);
     if (election.corrected && (this.isBlank || this.#isUnsealed)) this.correct(election.corrected);
     this.round.hearOfCorrection(this.#correctedAt);
+  }
+
+  /** A batch keeps its screen, whose heading is read out only once. @override */
+  turnPage() {
+    if (this.round.batch) this.page.update();
+    else super.turnPage();
   }
 
   /** A ballot that is being marked stays on the screen, whatever answers arrive from members. */
@@ -199,7 +205,7 @@ export class Slip extends Paper {
     if (kept?.body || kept?.isCast) this.wasSealed ||= this.#hasNewMarks;
     else {
       this.#isUnsealed = true;
-      const election = await this.#readCorrections({ asksServer: true });
+      const election = await this.#readCorrections({ asksServer: !this.round.batch || this.isOffline });
       this.#isUnsealed = false;
       if (!election) return this.show("stopped");
       // If a marked candidate has withdrawn, or one stands again, the voter is back at the ballot.
@@ -210,7 +216,7 @@ export class Slip extends Paper {
       this.#hasNewMarks = false;
     }
     await super.deliver();
-    this.round.slip?.prepare();
+    this.round.prepare();
   }
 
   isRecorded(recorded) {

@@ -336,6 +336,10 @@ export class Paper {
   show(screen) {
     this.screen = screen;
     if (["recorded", "voted", "elsewhere"].includes(screen)) this.forgetChoices(); // Another tab may have cast the ballot.
+    this.turnPage();
+  }
+
+  turnPage() {
     this.page.turn();
   }
 }

@@ -15,6 +15,7 @@ const ahead = new Map();
 
 /** Begins to make a key that will be needed: an old phone takes a while, which passes as people read and type. */
 export function makeAhead(bits) {
+  if (ahead.has(bits)) return;
   const key = generate(bits);
   key.catch(() => ahead.delete(bits)); // `newKey` tries again, and tells.
   ahead.set(bits, key);
