@@ -92,6 +92,14 @@ class Lineage:
         motion = self.original_motion_of(vote)
         return _chain(motion, self._repeated_by)[-1] if motion else None
 
+    def amended_by(self, vote: bytes) -> list[bytes]:
+        """Lists the motion that this vote amends, and any that this amends in turn."""
+        return _chain(vote, self._motions)[1:]
+
+    @cached_property
+    def _motions(self) -> dict[bytes, bytes]:
+        return self.motions()
+
     def inherits(self, vote: bytes) -> bool:
         """Tells whether this is an amendment that inherits its motion's exclusions, or repeats or continues one."""
         first = self.ancestry(vote)[-1]

@@ -78,7 +78,7 @@ async def instruct_holder(
     text = tidy_text(body.text, "the text")
     salt = _salt(body.salt)
     proxy = await _given_proxy(services, place, voter)
-    _check_length(body.text, proxy)
+    _check_length(body.text, has_summary=bool(proxy.contests_at))
     signed = signed_by(place, await signer_for(services, place, voter), signature)
     parties = place.row.election, place.by, voter, proxy.holder
     await services.record(c.InstructHolder(secrets.token_bytes(16), *parties, text, salt, *signed))
@@ -89,28 +89,62 @@ async def direct_proxy(
     services: Services, place: ProxyPlace, voter: bytes, body: DirectionsBody, signature: Signature
 ) -> None:
     """Raises Refused, DefinitionError."""
-    if not place.row.is_meeting:
-        raise Refused("UnknownMeeting", "only the proxies of a meeting can be directed: give instructions as a text")
-    text = tidy_text(body.text, "the text")
+    require_meeting(place)
     salt = _salt(body.salt)
     proxy = await _given_proxy(services, place, voter)
-    _check_length(body.text, proxy)
     async with services.reading() as connection:
-        items = await standing_items(connection, services, place.row.election)
         # A refusal must not tell an organiser what the member had answered.
         forms = {} if place.by else await read_directions(connection, services.private, place.draft, [proxy])
     stored = forms.get(voter, Directions(""))
-    answers = _motion_answers(body.answers, items.motions, stored)
-    contest_answers = _contest_answers(body.contest_answers or (), items.contests, stored)
+    form = await checked_form(services, place, body, stored, has_summary=bool(proxy.contests_at))
     signed = signed_by(place, await signer_for(services, place, voter), signature)
     parties = place.row.election, place.by, voter, proxy.holder
-    command = secrets.token_bytes(16)
     # An empty list needs the newer event only if it withdraws something, or is part of what was signed.
-    if contest_answers or (body.contest_answers is not None and (proxy.contests_at or signature)):
-        await services.record(c.DirectContests(command, *parties, text, answers, contest_answers, salt, *signed))
-    else:
-        await services.record(c.DirectProxy(command, *parties, text, answers, salt, *signed))
+    names_contests = body.contest_answers is not None and bool(proxy.contests_at or signature)
+    await services.record(_form_command(parties, form, salt, signed, names_contests=names_contests))
     await _tell_member(services, place, proxy)
+
+
+async def record_offered_form(
+    services: Services, election: bytes, voter: bytes, holder: bytes, form: Directions
+) -> None:
+    """Records the answers that have waited for this holder's acceptance. Raises Refused."""
+    parties = election, b"", voter, holder
+    if form.answers or form.contest_answers:
+        await services.record(_form_command(parties, form, _salt(None)))
+    else:
+        await services.record(c.InstructHolder(secrets.token_bytes(16), *parties, form.text, _salt(None)))
+
+
+def _form_command(
+    parties: tuple[bytes, bytes, bytes, bytes],
+    form: Directions,
+    salt: bytes,
+    signed: tuple[bytes, bytes] = (b"", b""),
+    *,
+    names_contests: bool = False,
+) -> c.DirectContests | c.DirectProxy:
+    command = secrets.token_bytes(16)
+    answers = list(form.answers or ())
+    if form.contest_answers or names_contests:
+        return c.DirectContests(command, *parties, form.text, answers, list(form.contest_answers), salt, *signed)
+    return c.DirectProxy(command, *parties, form.text, answers, salt, *signed)
+
+
+def require_meeting(place: ProxyPlace) -> None:
+    if not place.row.is_meeting:
+        raise Refused("UnknownMeeting", "only the proxies of a meeting can be directed: give instructions as a text")
+
+
+async def checked_form(
+    services: Services, place: ProxyPlace, body: DirectionsBody, stored: Directions, *, has_summary: bool
+) -> Directions:
+    """Checks a form against the agenda, and against the one that it replaces. Raises Refused, DefinitionError."""
+    text = tidy_text(body.text, "the text")
+    _check_length(body.text, has_summary=has_summary)
+    items = await services.ask(standing_items, services, place.row.election)
+    answers = _motion_answers(body.answers, items.motions, stored)
+    return Directions(text, answers, _contest_answers(body.contest_answers or (), items.contests, stored))
 
 
 async def _tell_member(services: Services, place: ProxyPlace, proxy: proxies.ProxyRow) -> None:
@@ -119,9 +153,9 @@ async def _tell_member(services: Services, place: ProxyPlace, proxy: proxies.Pro
         await ProxyMail(services, place.row, place.draft).instructed(proxy.voter)
 
 
-def _check_length(text: str, proxy: proxies.ProxyRow) -> None:
+def _check_length(text: str, *, has_summary: bool) -> None:
     """Refuses a long text as a malformed body, unless it may repeat a summary."""
-    if not proxy.contests_at:
+    if not has_summary:
         decode(_OwnText, msgspec.json.encode({"text": text}))
 
 

@@ -29,18 +29,21 @@ from ..services import Services
 from ..signin.permissions import require_mailbox, seen_election
 from ..views.members import MemberView
 from ..views.proxies import (
+    EndedOfferView,
     OfferedMember,
     OfferView,
     ProxyList,
     ProxyTerms,
     ProxyView,
+    directions_view,
     named_holder_view,
     party_views,
     proxy_view,
     with_directions,
 )
-from .instructions import DirectionsBody, InstructionsBody, direct_proxy, instruct_holder
+from .instructions import DirectionsBody, InstructionsBody, direct_proxy, instruct_holder, record_offered_form
 from .member_lookup import member_named, own_elector
+from .own_offers import direct_offer, no_offer, own_offers
 from .proxies import (
     Check,
     ProxyPlace,
@@ -51,7 +54,6 @@ from .proxies import (
     signed_by,
     signer_for,
     take_proxy_back,
-    waiting_offers,
 )
 from .proxy_mail import ProxyMail
 from .proxy_offers import Offer, acceptance
@@ -74,13 +76,14 @@ async def place_of_member(services: Services, user: bytes, election: bytes) -> P
 async def own_proxy_list(services: Services, user: bytes, election: bytes) -> ProxyList:
     place = await place_of_member(services, user, election)
     own = [one.voter for one in await services.ask(own_electors, place.row.election, user)]
-    offers = await waiting_offers(services, place, own)
+    offers = await own_offers(services, place, own)
     async with services.reading() as connection:
         found = await proxies.in_force(connection, place.row.election, own)
         naming = await current_naming(connection, services.private, place.row.election)
         naming = naming if naming and (naming.is_agreed or naming.holder in own) else None
         ids = {voter for one in found for voter in (one.voter, one.holder)} | ({naming.holder} if naming else set())
-        ids |= {voter for one in offers for voter in (one.voter, one.holder)}
+        ids |= {voter for offer in offers.acceptable for voter in (offer.voter, offer.holder)}
+        ids |= {offer.holder for offer in offers.ended}
         who = await party_views(services, connection, place.row.election, ids)
         agreed = {one.voter for one in found if await _is_agreed(connection, place, one)}
         directions = await read_directions(connection, services.private, place.draft, found)
@@ -97,13 +100,22 @@ async def own_proxy_list(services: Services, user: bytes, election: bytes) -> Pr
         public = proxy_view(proxy, _briefly(who[proxy.voter]), holder(proxy))
         return with_directions(public, directions.get(proxy.voter), place.draft.language)
 
+    def offer_view(offer: Offer) -> OfferView:
+        form = offer.form if offer.voter in own else None
+        answers = directions_view(form, place.draft.language) if form else None
+        return OfferView(B64(offer.id), offered(offer.voter), offered(offer.holder), answers, offer in offers.confirmed)
+
     cap = place.draft.proxies or 0
     return ProxyList(
         B64(place.row.election),
         cap,
         list(map(view, found)),
-        [OfferView(B64(one.id), offered(one.voter), offered(one.holder)) for one in offers],
+        list(map(offer_view, offers.acceptable)),
         named_holder_view(naming, _briefly(who[naming.holder]), cap, is_own=naming.holder in own) if naming else None,
+        [
+            EndedOfferView(B64(offer.voter), offered(offer.holder), offer.cause, offer.had_form)
+            for offer in offers.ended
+        ],
     )
 
 
@@ -177,20 +189,29 @@ async def direct_own_proxy(
     await direct_proxy(services, place, member.voter, body, signature)
 
 
+async def direct_own_offer(
+    services: Services, req: Request, user: bytes, election: bytes, offer: bytes, body: DirectionsBody
+) -> None:
+    place = await place_of_member(services, user, election)
+    await direct_offer(services, place, await own_member_ids(services, req, place, user), offer, body)
+
+
 async def accept_offer(services: Services, req: Request, user: bytes, election: bytes, offer: bytes) -> ProxyTerms:
     place = await place_of_member(services, user, election)
     own, offers = await own_member_ids(services, req, place, user), offers_at(services, place)
-    found = next(
-        (one for one in await waiting_offers(services, place, own) if one.id == offer and one.holder in own), None
-    )
-    if found is None or not await offers.remove(found.voter):
-        raise _no_offer()
+    known = await own_offers(services, place, own)
+    shown = known.named(offer)
+    if shown is None or shown.holder not in own or (found := await offers.take(shown)) is None:
+        raise no_offer()
     name = place.row.election
     command = acceptance(name, found.voter, found.holder, found.turn)
     try:
-        await record_given(services, place, command, found.voter, found.holder, UNSET)
+        if shown in known.waiting:
+            await record_given(services, place, command, found.voter, found.holder, UNSET)
+        if form := found.form:
+            await record_offered_form(services, name, found.voter, found.holder, form)
     except Exception:
-        await offers.put(found)
+        await offers.put_back(found)
         raise
     await ProxyMail(services, place.row, place.draft).accepted(found.voter, found.holder)
     return ProxyTerms(B64(name), B64(found.voter), B64(found.holder), found.turn, None)
@@ -198,10 +219,12 @@ async def accept_offer(services: Services, req: Request, user: bytes, election: 
 
 async def decline_offer(services: Services, req: Request, user: bytes, election: bytes, offer: bytes) -> None:
     place = await place_of_member(services, user, election)
-    waiting = await waiting_offers(services, place, await own_member_ids(services, req, place, user))
-    found = next((one for one in waiting if one.id == offer), None)
-    if found is None or not await offers_at(services, place).remove(found.voter):
-        raise _no_offer()
+    own = await own_member_ids(services, req, place, user)
+    found = (await own_offers(services, place, own)).named(offer)
+    if found is None or not await offers_at(services, place).end(
+        found, "withdrawn" if found.voter in own else "declined"
+    ):
+        raise no_offer()
 
 
 async def decline_proxy(
@@ -215,10 +238,6 @@ async def decline_proxy(
         raise Refused("UnknownProxy", "you hold no proxy of this member")
     signed = signed_by(place, await signer_for(services, place, held.holder), signature)
     await services.record(c.TakeProxyBack(*place.named, voter, held.holder, *signed))
-
-
-def _no_offer() -> Refused:
-    return Refused("UnknownProxy", "there is no such offer: it was accepted, declined or withdrawn")
 
 
 async def _is_agreed(connection: Connection, place: ProxyPlace, proxy: proxies.ProxyRow) -> bool:

@@ -4,6 +4,7 @@ import hmac
 from typing import NamedTuple
 
 from ...ledger.format.base64url import unb64
+from ...mail.letter import Addressee
 from ...projections.elections import queries
 from ...projections.elections.reissues import same_members
 from ...projections.jobs.mail_due import sharing
@@ -55,6 +56,14 @@ async def link_owner(services: Services, election: bytes, secret: str) -> LinkOw
     owner = await _owner_on_roll(services, election, voters.get(before.member.voter, b""))
     # Whatever ends the member's link to the new election ends the old link too.
     return owner if owner and not owner.generation and owner.member.address == before.member.address else None
+
+
+async def addressee_with_link(services: Services, election: bytes, voter: bytes) -> Addressee | None:
+    """Returns the member as a mail with her personal link addresses her, or None if she can have no such link."""
+    if (owner := await _owner_on_roll(services, election, voter)) is None:
+        return None
+    secret = link_secret(services.deps.vault, owner.election, owner.member, owner.generation)
+    return Addressee(owner.member.name, owner.member.number, owner.shares_mailbox, secret)
 
 
 async def _owner_on_roll(services: Services, election: bytes, voter: bytes) -> LinkOwner | None:

@@ -121,9 +121,9 @@ async def record_given(
 
 async def take_proxy_back(services: Services, place: ProxyPlace, voter: bytes, signature: Signature) -> None:
     """It may be repeated. In a draft an organiser needs no code file for it, as for no other change."""
-    is_offered = any(one.voter == voter for one in await waiting_offers(services, place, [voter]))
-    if is_offered and await offers_at(services, place).remove(voter):
-        return
+    for offer in await waiting_offers(services, place, [voter]):
+        if offer.voter == voter and await offers_at(services, place).end(offer, "withdrawn"):
+            return
     given = [one for one in await services.ask(proxies.in_force, place.row.election, [voter]) if one.voter == voter]
     if not given and not await services.ask(proxies.turn, place.row.election, voter):
         raise Refused("UnknownProxy", "the member has given no proxy")
@@ -176,6 +176,7 @@ async def committee_proxy_list(services: Services, user: bytes, election: bytes)
         [proxy_view(one, who[one.voter], who[one.holder]) for one in found],
         [OfferView(B64(one.id), offered(one.voter), offered(one.holder)) for one in offers],
         named_holder_view(naming, who[naming.holder], cap, is_own=naming.holder in own_ids) if naming else None,
+        [],
         [UsedProxy(B64(vote), who[member], who[holder]) for vote, member, holder in used],
     )
 

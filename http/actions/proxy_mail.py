@@ -13,6 +13,7 @@ from ...projections.elections.queries import ElectionRow
 from ...voting.drafts.draft import ElectionDraft
 from ..services import Services
 from ..views.members import member_views
+from .personal_links import addressee_with_link
 
 OFFER_PAUSE_S = 86_400
 """However often a member offers a proxy, the same holder gets one mail in this time."""
@@ -59,12 +60,13 @@ class ProxyMail:
         name = other.name or other.number or other.email or ""
         values: dict[str, Any] = {"name": name if names_other else ""} if about else {}
         page = "meeting" if row.is_meeting else "vote"
+        addressee = await addressee_with_link(services, row.election, to)
         services.outbox.post(
             reader.email,
             kind,
             self._draft.language,
             False,
-            Addressee(reader.name or "", reader.number or ""),
+            addressee or Addressee(reader.name or "", reader.number or ""),
             head=letterhead(self._draft)._replace(contact=contact),
             link=f"{services.settings.site}/{page}/#{b64(row.election)}",
             **values,

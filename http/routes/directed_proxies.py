@@ -12,11 +12,12 @@ from ..actions.named_holder import (
     name_holder,
     release_holder,
 )
-from ..actions.own_proxies import direct_own_proxy
+from ..actions.own_proxies import direct_own_offer, direct_own_proxy
 from ..actions.proxies import Signature, place_of_organiser
 from ..plumbing.describe import ELECTION, MEETING, route
 from ..services import Routes
 from ..views.motions import MotionList, motion_list
+from .own_proxies import OFFER
 from .proxies import INSTRUCTING
 
 HOLDER = f"{MEETING}/proxy-holder"
@@ -82,6 +83,22 @@ class DirectedProxies(Routes):
         Only these two can read them, and nothing enforces them.
         """
         await direct_own_proxy(self._services, req, user, election, voter, body, signature)
+
+    @route(
+        f"PUT {OFFER}/directions",
+        "user",
+        "UnknownProxy UnknownMeeting UnknownMotion WordingChanged BadDefinition MailboxNeeded UpgradeNeeded",
+        by_code=True,
+        example={"answers": [], "text": "Vote for Ada as secretary."},
+    )
+    async def direct_offer(
+        self, req: Request, user: bytes, election: bytes, offer: bytes, body: DirectionsBody
+    ) -> None:
+        """Give those answers while one's proxy is only offered.
+
+        They count, and the holder can read them, only once the holder accepts this offer.
+        """
+        await direct_own_offer(self._services, req, user, election, offer, body)
 
     @route(
         f"PUT {ELECTION}/proxies/{{voter:b64(16)}}/directions",

@@ -55,6 +55,7 @@ class MotionView(msgspec.Struct, frozen=True):
     round: Round
     contest: Annotated[B64 | None, doc("The `id` of the contest in which it asks Yes or No on a candidate.")]
     candidate: LoneCandidate | None
+    amends: Annotated[list[B64], doc("For an amendment, the ids of the motions that it would change.")]
 
 
 class ContestView(msgspec.Struct, frozen=True):
@@ -192,4 +193,5 @@ def _motion_view(motion: AgendaMotion, contest: AgendaContest | None, place: int
         round=contest.round if contest else 1,
         contest=B64(contest.id) if contest else None,
         candidate=LoneCandidate(contest.people[nominee], nominee) if contest and nominee in contest.people else None,
+        amends=[B64(amended) for amended in motion.amends],
     )

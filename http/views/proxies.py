@@ -105,6 +105,17 @@ class OfferView(msgspec.Struct, frozen=True):
     id: B64
     member: OfferedMember
     holder: OfferedMember
+    directions: Annotated[DirectionsView | None, doc("The member's answers. Only she is shown them.")] = None
+    confirmed: Annotated[bool, doc("The proxy is in force already, and only her answers wait for the holder.")] = False
+
+
+class EndedOfferView(msgspec.Struct, frozen=True):
+    """A member's last offer, which can no longer be accepted."""
+
+    voter: RollMember
+    holder: OfferedMember
+    cause: Literal["declined", "withdrawn", "lapsed"]
+    directed: Annotated[bool, doc("It had answers, which no holder will get.")]
 
 
 class ProxyList(msgspec.Struct, frozen=True):
@@ -113,6 +124,7 @@ class ProxyList(msgspec.Struct, frozen=True):
     proxies: Annotated[list[ProxyView], doc("Those in force, the oldest first.")]
     offers: list[OfferView]
     named_holder: NamedHolderView | None
+    ended_offers: Annotated[list[EndedOfferView], doc("Only for the members who made them.")]
 
 
 class UsedProxy(msgspec.Struct, frozen=True):
@@ -163,13 +175,21 @@ def with_directions(view: ProxyView, directions: Directions | None, language: La
         return msgspec.structs.replace(view, instructions=text or None)
     words = catalogue(language)
     labels = {answer.answer: words(f"answer.{answer.answer.title()}") for answer in answers}
-    views = [AnswerView(B64(answer.motion), B64(answer.wording), answer.answer, answer.subject) for answer in answers]
     lines = summary_lines(contest_answers, words("answer.Abstain"))
-    own_text = _own_text(text, contest_answers)
-    summary = "\n".join([*lines, as_instructions(own_text, answers, labels, MOST_LETTERS)]).strip()
-    contest_views = list(map(_contest_answer_view, contest_answers))
-    form = DirectionsView("\n".join([*lines, own_text]).strip(), views, own_text, contest_views)
+    form = directions_view(directions, language)
+    summary = "\n".join([*lines, as_instructions(form.own_text, answers, labels, MOST_LETTERS)]).strip()
     return msgspec.structs.replace(view, instructions=summary or None, directions=form)
+
+
+def directions_view(directions: Directions, language: Language) -> DirectionsView:
+    text, answers, contest_answers = directions
+    views = [
+        AnswerView(B64(answer.motion), B64(answer.wording), answer.answer, answer.subject) for answer in answers or ()
+    ]
+    lines = summary_lines(contest_answers, catalogue(language)("answer.Abstain"))
+    own_text = _own_text(text, contest_answers)
+    contest_views = list(map(_contest_answer_view, contest_answers))
+    return DirectionsView("\n".join([*lines, own_text]).strip(), views, own_text, contest_views)
 
 
 def _own_text(text: str, answers: Sequence[ContestAnswer]) -> str:

@@ -38,12 +38,16 @@ class Directions(NamedTuple):
 
 @dataclass(frozen=True)
 class AgendaMotion:
-    """The question with this `number` in the `vote`. Its repeats and further rounds have the same `id`."""
+    """The question with this `number` in the `vote`. Its repeats and further rounds have the same `id`.
+
+    An amendment `amends` the motions with these ids, directly or through another amendment.
+    """
 
     id: bytes
     vote: ElectionRow
     draft: ElectionDraft
     number: int
+    amends: Sequence[bytes]
 
     @property
     def question(self) -> Question:
@@ -56,12 +60,16 @@ class AgendaMotion:
 
 def motions_in(votes: Sequence[ElectionRow], drafts: Mapping[bytes, ElectionDraft]) -> Iterator[AgendaMotion]:
     """Yields the motions of all these votes. `drafts` has every vote of the meeting."""
-    repeats = Lineage(drafts).repeats
+    lineage = Lineage(drafts)
+
+    def motion_ids(vote: bytes) -> dict[int, bytes]:
+        numbers = [number for number, asked in enumerate(drafts[vote].questions) if traits_of(asked.method).is_motion]
+        return {number: motion_id(drafts, lineage.repeats, vote, number) for number in numbers}
+
     for vote in votes:
-        draft = drafts[vote.election]
-        for number, question in enumerate(draft.questions):
-            if traits_of(question.method).is_motion:
-                yield AgendaMotion(motion_id(drafts, repeats, vote.election, number), vote, draft, number)
+        amends = [motion for amended in lineage.amended_by(vote.election) for motion in motion_ids(amended).values()]
+        for number, motion in motion_ids(vote.election).items():
+            yield AgendaMotion(motion, vote, drafts[vote.election], number, amends)
 
 
 async def read_contests(
@@ -83,7 +91,7 @@ async def answerable_ids(
     """Returns the ids under which members may have answered something in each vote, given all votes of a meeting."""
     ids: dict[bytes, set[bytes]] = {vote.election: set() for vote in votes}
     for motion in motions_in(votes, drafts):
-        ids[motion.vote.election].add(motion.id)
+        ids[motion.vote.election] |= {motion.id, *motion.amends}
     for contest in await read_contests(connection, private, votes, drafts):
         ids[contest.vote] |= {contest.id, *contest.motions}
     return ids

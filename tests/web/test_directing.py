@@ -6,12 +6,16 @@ from contextlib import asynccontextmanager
 import pytest
 from playwright.async_api import expect
 
+from ballot.client.proxies import Proxies
 from ballot.ledger.format.base64url import b64
+from ballot.lists.members import RollMember
 from ballot.voting import codes
 from tests.stories.people import press, says
 from tests.support.contest_ballots import ballot
 from tests.support.holders import Assembly, Owner
+from tests.support.links import mailed_link
 from tests.support.meetings import motion
+from tests.support.pages.booth import give
 from tests.web.shots import SIZES, SMALL, flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
@@ -171,3 +175,66 @@ async def test_a_member_marks_each_elections_own_ballot(pages, has_codes):
         await press(phone, "Save the instructions")
         await expect(summary).to_contain_text(["you answered “1. Kim, 2. Ida”", "No", "sees fit", "Ida: 50"])
         await look(phone, "given-elections")
+
+
+async def test_a_member_names_her_neighbour_and_answers_in_one_visit(pages):
+    ada, bo, cy = map(Owner, ("Ada", "Bo", "Cy"))
+    assembly = await Assembly.planned(pages.town, bo, [ada, cy])
+    await assembly.chair.add_vote({"questions": [ROOF, *OTHERS]})
+    async with phone_of(pages, assembly, ada) as phone, phone_of(pages, assembly, bo) as holder:
+        await give(phone, "Cy")
+        await says(phone, "No member has this number", "A name does not work here", "This is the proxy of Ada")
+        await look(phone, "neighbour-naming")
+        await give(phone, cy.email)
+        await answer(phone, "roof", "Yes")
+        await look(phone, "neighbour-form")
+        await press(phone, "Save the instructions")
+        await says(phone, "Your answers do not count yet. Cy sees them only after accepting")
+        await look(phone, "neighbour-waiting")
+        await phone.get_by_text("Change my instructions").click()
+        await answer(phone, "dogs", "Yes")
+
+        proxies = Proxies((await assembly.login(cy)).api, assembly.chair.meeting)
+        await proxies.decline_offer((await proxies.own())["offers"][0]["id"])
+        await says(phone, "Cy has declined your proxy", "do not count, and go to nobody")
+        await look(phone, "neighbour-declined")
+        await give(phone, bo.email)
+        await says(phone, "Left to Bo: 3 of 3")
+        await answer(phone, "roof", "No")
+        await press(phone, "Save the instructions")
+        await says(phone, "Bo sees them only after accepting")
+        await press(holder, "Accept the proxy")
+        await expect(holder.locator(".proxy-held dd")).to_have_text(["No"])
+        await says(phone, "Your proxy holder can see these instructions")
+
+
+async def test_unsaved_answers_stay_when_the_neighbour_accepts_meanwhile(pages):
+    ada, bo = Owner("Ada"), Owner("Bo")
+    assembly = await Assembly.planned(pages.town, bo, [ada])
+    await assembly.chair.add_vote({"questions": [ROOF]})
+    async with phone_of(pages, assembly, ada) as phone:
+        await give(phone, bo.email)
+        await answer(phone, "roof", "No")
+        proxies = Proxies((await assembly.login(bo)).api, assembly.chair.meeting)
+        await proxies.accept((await proxies.own())["offers"][0]["id"])
+        await says(phone, "You have given your proxy to Bo")
+        await press(phone, "Save the instructions")
+        await expect(phone.locator(".given-answers dd")).to_have_text(["No"])
+
+
+async def test_the_form_says_for_which_of_two_flats_it_is(pages):
+    town = pages.town
+    chair = await town.organiser.call_meeting("Owners", proxies=1, personal_links=True)
+    company, neighbour = (f"flat{next(town.numbers)}@example.org" for _ in range(2))
+    flats = [("Flat 3", "Hale Ltd", company), ("Flat 4", "Hale Ltd", company), ("Flat 5", "Bo", neighbour)]
+    members = [RollMember(number=number, name=name, email=email) for number, name, email in flats]
+    await town.organiser.upload_roll(chair.meeting, members)
+    proxies = town.organiser.proxies(chair.meeting)
+    recorded = await proxies.record("Flat 5", "Flat 4")
+    link = await mailed_link(town, chair.meeting, company, "You hold another")
+    await proxies.remove(recorded["voter"])
+    await town.all_applied()
+    async with pages.at(f"/meeting/#{link.partition('#')[2]}", "phone") as phone:
+        await phone.get_by_text("Let another member vote for you").click()
+        await says(phone, "This is the proxy of Hale Ltd · Flat 4", "Your email address has several votes")
+        await look(phone, "two-flats")

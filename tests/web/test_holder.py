@@ -109,12 +109,10 @@ async def test_one_step_casts_each_ballot_once_through_a_lost_connection_and_a_r
         await expect(phone.locator("button.main")).to_be_in_viewport(ratio=1)
         await look(phone, f"holder-small-{scheme}")
         await press(phone, "Cast these ballots (6)")
-        await says(phone, "Recorded: 2 of 6")
         await is_cut_off.wait()
+        await says(phone, "Recorded: 5 of 6")
         await look(phone, "holder-progress")
         await phone.reload()
-        await says(phone, "Recorded: 3 of 6")
-        await press(phone, "Cast these ballots (3)")
         await expect(phone.locator(".whose")).to_contain_text("Your own vote")
         await expect(phone.get_by_text("✓ As proxy for")).to_contain_text("(+3)")
         await review(phone, "No")
@@ -180,6 +178,53 @@ async def test_after_a_rewording_the_holder_decides_once_for_each_group(pages):
         await press(phone, "Cast these ballots (6)")
         await says(phone, "Your own vote")
     assert await totals(assembly, vote) == [[2, 1], [0, 6]]
+
+
+@pytest.mark.extended
+async def test_at_an_amendment_the_holder_decides_by_the_answers_to_its_motion(pages):
+    assembly, roof, _ = await directed(pages.town, ["no", "yes", "no", None])
+    cheaper = ROOF | {"text": "Shall the sum be lowered?", "full_text": "For £30,000 read £18,000."}
+    amendment = await assembly.chair.add_vote({"questions": [cheaper], "amends": b64(roof)})
+    async with phone_of(pages, assembly) as phone:
+        await assembly.open(amendment)
+        await says(phone, "answered the motion, not this amendment", "Cast these ballots (3)")
+        await expect(phone.locator(".directed input:checked")).to_have_count(0)
+        await look(phone, "holder-amendment")
+        await press(phone, "Your own vote")
+        await review(phone, "No")
+        await says(phone, "gave you an answer or instructions (3)")
+        await press(phone, "Cast the same on all my ballots (2)")
+        for given, decision in (("No", "Yes"), ("Yes", "No")):
+            group = phone.get_by_role("group", name=f"Answered “{given}” to “Shall the roof be mended?”")
+            await group.get_by_label(decision).check()
+        await press(phone, "Cast these ballots (3)")
+        await expect(phone.locator(".notice.good")).to_have_count(5)
+    assert await totals(assembly, amendment) == [[2, 3]]
+
+
+@pytest.mark.extended
+async def test_a_few_ballots_travel_together_each_with_its_own_key_and_without_the_login(pages):
+    assembly, vote, _ = await directed(pages.town, ["yes"] * 6, "blind")
+    casts = []
+    status_requests = []
+    are_together = asyncio.Event()
+
+    async def hold_back(route):
+        casts.append(await route.request.all_headers())
+        if len(casts) == 4:
+            are_together.set()
+        await are_together.wait()
+        await route.continue_()
+
+    async with phone_of(pages, assembly) as phone:
+        await phone.route(CASTS["blind"], only_posts(hold_back))
+        phone.on("request", lambda request: request.url.endswith("/status") and status_requests.append(request))
+        await assembly.open(vote)
+        await press(phone, "Cast these ballots (6)")
+        await expect(phone.locator(".whose")).to_contain_text("Your own vote")
+    assert not status_requests
+    assert not any({"authorization", "cookie"} & headers.keys() for headers in casts)
+    assert await totals(assembly, vote) == [[6, 0]]
 
 
 @pytest.mark.parametrize(("scheme", "details"), [("mixnet", "weight 2 2 1 0"), ("open", "Yes Abel, Berg, Dahl")])

@@ -60,7 +60,7 @@ export function itemsOf({ motions, contests = [] }) {
 /** Lists all answers of a form. @param {Schemas["DirectionsView"] | null} [form] @returns {Answer[]} */
 export const answersIn = (form) => [...(form?.answers ?? []), ...(form?.contest_answers ?? [])];
 
-/** Returns what a member wrote in her own words. Other fields repeat her answers. @param {Schemas["ProxyView"]} [proxy] */
+/** Returns what a member wrote in her own words. Other fields repeat her answers. @param {Pick<Schemas["ProxyView"], "directions" | "instructions">} [proxy] */
 export const ownText = (proxy) => proxy?.directions?.own_text ?? proxy?.directions?.text ?? proxy?.instructions ?? "";
 
 /** Returns the id of the item that was answered. @param {Answer} answer */

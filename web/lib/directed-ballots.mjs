@@ -3,7 +3,7 @@
 //
 // Answers are compared with the signed definition, whatever the servers say of the vote's wording.
 
-import { answerState, answersIn, answersOn, CHOICES, itemsOf, normalAnswer, ownText } from "./answer-state.mjs";
+import { answerState, answersIn, answersOn, CHOICES, itemId, itemsOf, normalAnswer, ownText } from "./answer-state.mjs";
 import { isFor } from "./counting/conditions.mjs";
 import { traitsOf } from "./counting/traits.mjs";
 import { base64url } from "./format/bytes.mjs";
@@ -23,6 +23,7 @@ export { ballotAnswer } from "./answer-state.mjs";
  * @property {Answer[]} given Her answers that bear on it. Empty if she has left it to the holder.
  * @property {Choice | null} answer Her choice, if the question is a motion that she has answered in any wording.
  * @property {boolean} isAdvice
+ * @property {boolean} [isOnAmended] The question is an amendment, and `given` has her answers to what it amends.
  * @property {BallotAnswer | null} onBallot See `answerState`.
  *
  * @typedef {object} ProxyBallot
@@ -88,10 +89,22 @@ function asSigned(item, definition) {
 function directionOn(question, item, answers) {
   const given = item ? answersOn(item, answers) : [];
   const [first] = given;
-  if (!first) return { question, given, answer: null, isAdvice: false, onBallot: null };
+  if (!first) return unanswered(question, item, answers);
   const { state, onBallot } = answerState(given, item);
   const answer = "motion" in first && first.motion === item?.id ? first.answer : null;
   return { question, given, answer, isAdvice: state !== "applies", onBallot };
+}
+
+/**
+ * Returns the direction on a question that a member has not answered. At an amendment, her answer to the motion is advice.
+ * Nothing follows from it for the ballot: who is against a levy may well be for lowering it.
+ * @param {number} question @param {Item | undefined} item @param {Answer[]} answers @returns {Direction}
+ */
+function unanswered(question, item, answers) {
+  const amended = item && "amends" in item ? item.amends : [];
+  const given = amended.flatMap((motion) => answers.filter((answer) => itemId(answer) === motion));
+  const isAdvice = given.length > 0;
+  return { question, given, answer: null, isAdvice, onBallot: null, ...(isAdvice && { isOnAmended: true }) };
 }
 
 /** Tells whether the member has answered any question of this vote, in whatever form. @param {ProxyBallot} ballot */
@@ -135,8 +148,10 @@ export function groupsOf(ballots) {
     }
   }
   /** @param {Group} group */
-  const rank = ({ given, answer, isAdvice }) =>
-    given.length ? CHOICES.indexOf(answer ?? "abstain") + (isAdvice ? CHOICES.length : 0) : 2 * CHOICES.length;
+  const rank = ({ given: [first], isAdvice }) => {
+    if (!first) return 2 * CHOICES.length;
+    return CHOICES.indexOf("motion" in first ? first.answer : "abstain") + (isAdvice ? CHOICES.length : 0);
+  };
   return [...groups.values()].sort((first, second) => first.question - second.question || rank(first) - rank(second));
 }
 

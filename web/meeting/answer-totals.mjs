@@ -4,7 +4,7 @@
 import { hasSameSubject } from "../lib/answer-state.mjs";
 import { traitsOf } from "../lib/counting/traits.mjs";
 import { isFilledIn, totalsOf } from "../lib/directed-ballots.mjs";
-import { asWritten } from "../ui/components.mjs";
+import { asWritten, notice } from "../ui/components.mjs";
 import { locale, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { answerLine, ballotLine } from "./answer-words.mjs";
@@ -28,6 +28,12 @@ export function directionSentence(question, direction) {
         }),
   );
   return sentences.join(" · ");
+}
+
+/** Says why these groups' answers are only advice. @param {Group[]} groups */
+export function adviceReasons(groups) {
+  const keys = new Set(groups.map(({ isOnAmended }) => (isOnAmended ? "holder.amendment" : "holder.reworded")));
+  return [...keys].map((key) => notice({ kind: "warn", text: t(key) }));
 }
 
 /** Folds a list of more than a few different answers. @param {number} count @param {unknown} list */

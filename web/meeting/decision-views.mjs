@@ -3,13 +3,13 @@
 
 import { ballotAnswer, CHOICES } from "../lib/answer-state.mjs";
 import { traitsOf } from "../lib/counting/traits.mjs";
-import { asWritten, choice, notice } from "../ui/components.mjs";
+import { asWritten, choice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { answerOf, isAnswered, marksOf, written } from "../vote/answers.mjs";
 import { normalForm } from "../vote/protocol.mjs";
 import { questionView } from "../vote/question.mjs";
-import { answerTotals, directionSentence, foldedAnswers } from "./answer-totals.mjs";
+import { adviceReasons, answerTotals, directionSentence, foldedAnswers } from "./answer-totals.mjs";
 import { ballotLine } from "./answer-words.mjs";
 import { someNames } from "./batch.mjs";
 
@@ -42,7 +42,7 @@ export function decisionsView(holder, number, groups) {
     ${option("follows", t("holder.follow", { count: membersOf(followable).length }))}
     ${handling.follows ? [answerTotals(round.definition.questions[number], followable), adviceList(round, followable)] : nothing}
   </div>`;
-  return html`${advice.length ? notice({ kind: "warn", text: t("holder.reworded") }) : nothing}
+  return html`${adviceReasons(advice)}
     ${followable.length ? following() : nothing}
     ${canSeparate ? html`<div class="decision">${option("separates", t("holder.each"))}</div>` : nothing}
     ${decisions.map((decision, place) => decisionView(holder, decision, `${number}-${place}`))}`;

@@ -1,8 +1,9 @@
 // @ts-check
-// A member who cannot come gives her proxy to the named holder, and tells any holder how to vote.
+// A member who cannot come gives her proxy to the named holder, and tells any holder how to vote,
+// also one who has yet to accept.
 
 import { answerState, answersIn, answersOn, itemFor, itemId, ownText } from "../lib/answer-state.mjs";
-import { formRequest } from "../lib/client/directions.mjs";
+import { formRequest, offeredForm } from "../lib/client/directions.mjs";
 import { Refused } from "../lib/client/nodes.mjs";
 import { voterKey } from "../lib/format/codes.mjs";
 import { api } from "../ui/api.mjs";
@@ -10,7 +11,7 @@ import { asWritten, button, field, notice } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { namesLine } from "../vote/answers.mjs";
-import { labelOf } from "../vote/proxy.mjs";
+import { isOutgoing, labelOf } from "../vote/proxy.mjs";
 import { answerLine, ballotLine } from "./answer-words.mjs";
 import {
   adviceNotice,
@@ -25,7 +26,13 @@ import {
  * @import { Schemas } from "#api"
  * @import { Item } from "../lib/answer-state.mjs"
  * @import { Member, Proxies } from "../vote/proxy.mjs"
+ * @typedef {Schemas["ProxyView"] | Schemas["OfferView"]} Mandate What a member's answers are stored with.
+ * @typedef {Schemas["OfferedMember"]} Person
  */
+
+/** An offer does not show its holder's id. @param {Person} first @param {Person} second */
+const isSamePerson = (first, second) =>
+  first.id && second.id ? first.id === second.id : labelOf(first) === labelOf(second);
 
 const STATE_TAGS = { applies: "", advice: "directions.earlier", gone: "directions.gone" };
 
@@ -36,6 +43,8 @@ export class Directing {
   #forms = new Map();
   /** The members whose forms are unfolded. @type {Set<string>} */
   #unfolded = new Set();
+  /** By member: the holder for whom her form is. @type {Map<string, Person | undefined>} */
+  #holders = new Map();
   /** What the named holder calls herself, if the list has no name for her. */
   #name = "";
 
@@ -47,11 +56,34 @@ export class Directing {
 
   /**
    * Reads the items, but only if they are shown: most phones in a hall need none. Throws Refused, NoAnswer.
-   * @param {Schemas["ProxyView"][]} proxies Those of this login.
+   * @param {Schemas["ProxyList"]} list That of this login.
    */
-  async load(proxies) {
+  async load({ proxies, offers }) {
     const hasGiven = proxies.some(({ member }) => this.proxies.owner.members?.some(({ id }) => id === member.id));
-    if (this.#unfolded.size || hasGiven || proxies.some(({ directed }) => directed)) await this.#loadItems();
+    const hasAnswers = proxies.some(({ directed }) => directed);
+    if (this.#unfolded.size || hasGiven || hasAnswers || offers.some(isOutgoing)) await this.#loadItems();
+  }
+
+  /** Discards unsaved answers whose holder is gone, so that they never reach another. */
+  followHolders() {
+    for (const { id } of this.proxies.owner.members ?? []) {
+      const before = this.#holders.get(id);
+      const holder = this.#mandateOf(id)?.holder;
+      this.#holders.set(id, holder);
+      if (!before || (holder && isSamePerson(before, holder))) continue;
+      this.#forms.delete(id);
+      this.#unfolded.delete(id);
+    }
+  }
+
+  /** Unfolds the form of a member who has just named her holder. @param {Member} member */
+  askForAnswers({ id }) {
+    if (this.#mandateOf(id)) this.#unfolded.add(id);
+  }
+
+  /** @param {string} member @returns {Mandate | undefined} */
+  #mandateOf(member) {
+    return this.proxies.offeredBy(member) ?? this.proxies.givenBy(member);
   }
 
   async #loadItems() {
@@ -106,6 +138,7 @@ export class Directing {
     };
     const form = () => html`<form novalidate @submit=${onSubmit}>
       <h2>${title}</h2>
+      ${proxies.giverLine(member)}
       <p>${t("directions.intro")} ${t("proxy.gave.meeting")}</p>
       ${this.#form(member).view(this.#items, { member, holder })} ${proxies.problemAt(member.id)}
       <div class="actions">
@@ -117,20 +150,25 @@ export class Directing {
       ${proxies.problemAt(member.id)} ${button(html`<span>${title}</span>`, { busy: proxies.busy, onClick: () => this.#unfold(member) })}`;
     const full = () => html`<h2>${t("directions.absent")}</h2><p>${parts("directions.full", { name })}</p>`;
     const content = !naming.has_room ? full : this.#unfolded.has(member.id) ? form : offer;
-    return html`<section class="card directing">${proxies.whoseLine(member)} ${content()}</section>`;
+    return html`<section class="card directing">${content === form ? nothing : proxies.whoseLine(member)} ${content()}</section>`;
   }
 
-  /** Shows what a member has told her holder, and lets her change it. @param {Member} member @param {Schemas["ProxyView"]} proxy */
-  givenView(member, proxy) {
+  /** Shows what a member has told her holder, and lets her change it. @param {Member} member */
+  answersView(member) {
     const { proxies } = this;
+    const mandate = this.#mandateOf(member.id);
+    if (!mandate) return nothing;
     const form = this.#form(member);
-    const parties = { member, holder: { id: proxy.holder.id, name: labelOf(proxy.holder) } };
+    const parties = { member, holder: { id: mandate.holder.id ?? "", name: labelOf(mandate.holder) } };
     const isUnfolded = this.#unfolded.has(member.id);
     /** @param {Event} event */
     const onSubmit = (event) => {
       event.preventDefault();
       // Her changes go onto the newest answers, which may be from another device.
-      return this.#submit(member, () => proxies.load().then(() => this.#save(member)));
+      return this.#submit(member, async () => {
+        await proxies.load();
+        if (this.#forms.get(member.id) === form) await this.#save(member);
+      });
     };
     /** @param {Event} event */
     const onToggle = ({ target }) => {
@@ -138,13 +176,17 @@ export class Directing {
       else this.#unfolded.delete(member.id);
       proxies.page.update();
     };
-    const isSaved = Boolean(proxy.instructions) && !form.isChanged;
+    const isWaiting = !("turn" in mandate);
+    const hasAnswers = Boolean(isWaiting ? mandate.directions : mandate.instructions);
+    const standing = isWaiting
+      ? notice({ kind: "warn", text: parts("directions.waiting", { name: asWritten(parties.holder.name) }) })
+      : notice({ kind: "good", text: t("proxy.instructions.saved") });
     return html`
       ${form.isChanged ? notice({ kind: "warn", text: t("directions.unsaved") }) : nothing}
-      ${isUnfolded ? nothing : this.#summary(proxy, parties)}
-      ${isSaved ? notice({ kind: "good", text: t("proxy.instructions.saved") }) : nothing}
+      ${isUnfolded ? nothing : this.#summary(mandate, parties)}
+      ${hasAnswers && !form.isChanged ? standing : nothing}
       <details class="instructions" .open=${isUnfolded} @toggle=${onToggle}>
-        <summary>${t(proxy.instructions ? "directions.change" : "proxy.instructions")}</summary>
+        <summary>${t(hasAnswers ? "directions.change" : "proxy.instructions")}</summary>
         <form novalidate @submit=${onSubmit}>
           <h2 class="unseen">${t("proxy.title")}</h2>
           ${form.view(this.#items, parties)} ${isUnfolded ? proxies.problemAt(member.id) : nothing}
@@ -178,19 +220,19 @@ export class Directing {
     });
   }
 
-  /** @param {Schemas["ProxyView"]} proxy */
+  /** @param {Mandate} mandate */
   #goneAnswers({ directions }) {
     return answersIn(directions).filter(
       (answer) => answerState([answer], itemFor(answer, this.#items)).state === "gone",
     );
   }
 
-  /** @param {Schemas["ProxyView"]} proxy @param {import("./directions-form.mjs").Parties} parties */
-  #summary(proxy, parties) {
-    const text = ownText(proxy);
+  /** @param {Mandate} mandate @param {import("./directions-form.mjs").Parties} parties */
+  #summary(mandate, parties) {
+    const text = ownText(mandate);
     /** @param {Item} item */
     const line = (item) => {
-      const answers = answersOn(item, answersIn(proxy.directions));
+      const answers = answersOn(item, answersIn(mandate.directions));
       const onBallot = applyingAnswer(item, answers);
       const discretion = parts("directions.free", { name: asWritten(parties.holder.name) });
       return html`<div><dt>${asWritten(item.text)}</dt>
@@ -199,7 +241,7 @@ export class Directing {
           ${item.state === "open" ? html`<span class="hint">${t("directions.open")}</span>` : nothing}</dd></div>`;
     };
     const pending = answerable(this.#items, parties);
-    const dropped = this.#goneAnswers(proxy).map(({ subject }) =>
+    const dropped = this.#goneAnswers(mandate).map(({ subject }) =>
       notice({ kind: "warn", text: parts("directions.dropped", { wording: asWritten(subject) }) }),
     );
     return html`${dropped} ${pending.length ? html`<dl class="given-answers">${pending.map(line)}</dl>` : nothing}
@@ -210,8 +252,8 @@ export class Directing {
   #form({ id }) {
     const form = this.#forms.get(id) ?? new DirectionsForm(this.proxies.page, `instructions-${id}`);
     this.#forms.set(id, form);
-    const proxy = this.proxies.givenBy(id);
-    form.stored = { answers: answersIn(proxy?.directions), text: ownText(proxy) };
+    const mandate = this.#mandateOf(id);
+    form.stored = { answers: answersIn(mandate?.directions), text: ownText(mandate) };
     return form;
   }
 
@@ -247,14 +289,13 @@ export class Directing {
 
   /** Stores the member's form, and folds it away. @param {Member} member */
   async #save(member) {
-    const { proxies, meeting } = this;
+    const { proxies } = this;
     const form = this.#form(member);
-    const proxy = proxies.givenBy(member.id);
-    if (!proxy) return; // It was taken back meanwhile, which the page now shows.
-    const key = proxies.owner.letter ? await voterKey(proxies.owner.letter.code) : null;
-    const { route, body } = await formRequest(meeting, proxy, form.directions(), key);
+    const mandate = this.#mandateOf(member.id);
+    if (!mandate) return; // It was taken back meanwhile, which the page now shows.
+    const { path, body } = await this.#request(mandate, form);
     try {
-      await api.put(`${proxies.path}/given/${member.id}/${route}`, body);
+      await api.put(`${proxies.path}/${path}`, body);
     } catch (error) {
       await proxies.load().catch(() => {}); // The first error is the one to tell.
       form.forgetOutdated(this.#items);
@@ -262,6 +303,15 @@ export class Directing {
     }
     await proxies.load();
     this.#finish(member);
+  }
+
+  /** @param {Mandate} mandate @param {DirectionsForm} form */
+  async #request(mandate, form) {
+    if (!("turn" in mandate)) return { path: `offers/${mandate.id}/directions`, body: offeredForm(form.directions()) };
+    const { letter } = this.proxies.owner;
+    const key = letter ? await voterKey(letter.code) : null;
+    const { route, body } = await formRequest(this.meeting, mandate, form.directions(), key);
+    return { path: `given/${mandate.member.id}/${route}`, body };
   }
 
   /** @param {Member} member */

@@ -5,11 +5,11 @@ import { CHOICES } from "../lib/answer-state.mjs";
 import { traitsOf } from "../lib/counting/traits.mjs";
 import { groupsOf, handTotals, isDirected, isFilledIn } from "../lib/directed-ballots.mjs";
 import { isNamed } from "../lib/scheme/name.mjs";
-import { asWritten, notice, table } from "../ui/components.mjs";
+import { asWritten, table } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { answerTotals } from "./answer-totals.mjs";
+import { adviceReasons, answerTotals } from "./answer-totals.mjs";
 import { ballotLine, choiceLabel } from "./answer-words.mjs";
 import { memberName, someNames } from "./batch.mjs";
 import { adviceList } from "./decision-views.mjs";
@@ -58,7 +58,7 @@ function questionTotals(round, ballots, number) {
 function adviceView(round, question, groups) {
   const followable = groups.filter(({ onBallot }) => onBallot);
   const count = followable.flatMap(({ members }) => members).length;
-  return html`${notice({ kind: "warn", text: t("holder.reworded") })} ${adviceList(round, groups)}
+  return html`${adviceReasons(groups)} ${adviceList(round, groups)}
     ${count ? html`<details><summary>${t("holder.follow", { count })}</summary>${answerTotals(question, followable)}</details>` : nothing}`;
 }
 

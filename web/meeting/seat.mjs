@@ -177,7 +177,7 @@ export class Seat extends Work {
   }
 
   get #showsProxyForm() {
-    return this.members.some(({ id }) => this.proxies?.givenBy(id));
+    return this.members.some(({ id }) => this.proxies?.givenBy(id) ?? this.proxies?.offeredBy(id));
   }
 
   #askToLeave() {

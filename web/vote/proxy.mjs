@@ -25,9 +25,14 @@ const ID = /^[\w-]{21}[AQgw]$/;
 /** More held proxies than this are folded away. */
 const FEW = 4;
 
+/** @param {Pick<Member, "name" | "number">} member */
+const nameAndNumber = ({ name, number }) => [name, number].filter(Boolean).join(" · ");
+
 /** @param {Schemas["OfferedMember"]} member */
-export const labelOf = ({ id, number, name, email }) =>
-  [name, number].filter(Boolean).join(" · ") || email || (id ? shortId(id) : "");
+export const labelOf = (member) => nameAndNumber(member) || member.email || (member.id ? shortId(member.id) : "");
+
+/** Tells whether one of the login's own members made this offer. @param {Schemas["OfferView"]} offer */
+export const isOutgoing = ({ member }) => Boolean(member.id);
 
 /** A member with a voting code needs it to give this one a proxy. @param {{id: string}} member */
 function ownId(member) {
@@ -37,10 +42,11 @@ function ownId(member) {
 
 export class Proxies extends Work {
   /** @type {Omit<Schemas["ProxyList"], "most">} */
-  #shown = { election: "", proxies: [], offers: [], named_holder: null };
+  #shown = { election: "", proxies: [], offers: [], named_holder: null, ended_offers: [] };
   /** @type {import("../meeting/directing.mjs").Directing | null} Only in a meeting, and once it is needed. */
   #directing = null;
-  #typed = "";
+  /** By member: the holder whom she is naming. @type {Record<string, string>} */
+  #typed = {};
   /** By member: instructions that are not saved yet. @type {Record<string, string>} */
   #instructions = {};
   /** The card whose button was pressed last, and how the keys for its refusals begin. */
@@ -82,10 +88,10 @@ export class Proxies extends Work {
   async load() {
     const load = ++this.#loads;
     const shown = await api.get(this.path);
-    if (this.owner.members && (shown.named_holder || shown.proxies.length)) {
+    if (this.owner.members && (shown.named_holder || shown.proxies.length || shown.offers.some(isOutgoing))) {
       const { Directing } = await import("../meeting/directing.mjs");
       this.#directing ??= new Directing(this, shown.election);
-      await this.#directing.load(shown.proxies);
+      await this.#directing.load(shown);
     }
     if (load < this.#takenLoad) return; // A later request was answered first.
     this.#takenLoad = load;
@@ -122,7 +128,8 @@ export class Proxies extends Work {
   /** While an own offer waits, the page looks for the holder's answer. @param {Schemas["ProxyList"]} shown */
   #take(shown) {
     this.#shown = shown;
-    const isWaiting = shown.offers.some(({ member }) => member.id);
+    this.#directing?.followHolders();
+    const isWaiting = shown.offers.some(isOutgoing);
     if (isWaiting === Boolean(this.#unwatch)) return;
     this.#unwatch?.();
     this.#unwatch = isWaiting ? this.watch(() => api.get(this.path), this.#hear) : null;
@@ -159,7 +166,7 @@ export class Proxies extends Work {
   /** What this own member can do, or has done. @param {Member} member */
   view(member, { inMeeting = false } = {}) {
     const given = this.givenBy(member.id);
-    const asked = inMeeting ? this.requests(member.id) : nothing;
+    const asked = html`${this.#endedOffer(member)} ${inMeeting ? this.requests(member.id) : nothing}`;
     if (given) return html`${asked} ${this.#given(member, given, inMeeting)}`;
     if (this.offeredBy(member.id)) return asked;
     const requests = html`${asked} ${this.#directing?.holderView(member)}`;
@@ -168,26 +175,46 @@ export class Proxies extends Work {
     return html`${requests} ${this.#directing?.offerView(member)} ${this.#form(member)}`;
   }
 
-  /** Names the member whose card this is, if the login has several. @param {Member} member */
-  whoseLine({ name, number }) {
-    const isShared = (this.owner.members?.length ?? 0) > 1;
-    return isShared ? html`<p class="soft">${asWritten(name ?? number)}</p>` : nothing;
+  get #hasSeveralVotes() {
+    return (this.owner.members?.length ?? 0) > 1 || Boolean(api.link?.sharesMailbox);
+  }
+
+  /** Names the member whose card this is, if her address has several. @param {Pick<Member, "name" | "number">} member */
+  whoseLine(member) {
+    return this.#hasSeveralVotes ? html`<p class="soft">${asWritten(nameAndNumber(member))}</p>` : nothing;
+  }
+
+  /** Says whose proxy a form gives, and that it leaves out the other votes of her address. @param {Member} member */
+  giverLine(member) {
+    const name = nameAndNumber(member);
+    return html`${name ? html`<p class="giver">${parts("proxy.giver", { name: asWritten(name) })}</p>` : nothing}
+      ${this.#hasSeveralVotes ? notice({ text: t("proxy.giver.others") }) : nothing}`;
+  }
+
+  /** Says what has become of this member's last offer, if it was not accepted. @param {Member} member */
+  #endedOffer(member) {
+    const offer = this.#shown.ended_offers?.find(({ voter }) => voter === member.id);
+    if (!offer) return nothing;
+    const text = html`${this.#hasSeveralVotes ? html`<span class="whose-line">${asWritten(nameAndNumber(member))}</span>` : nothing}
+      ${parts(`proxy.ended.${offer.cause}`, { name: asWritten(labelOf(offer.holder) || "–") })}
+      ${offer.directed ? t("proxy.ended.answers") : nothing}`;
+    return notice({ kind: offer.cause === "withdrawn" ? "info" : "warn", text });
   }
 
   /** The offers that wait for an answer: from and to this own member, or any. A voting page has them on top. */
   requests(member = "") {
     /** @param {Schemas["OfferView"]} offer */
-    const card = ({ id, member: giver }) => {
+    const card = ({ id, member: giver, confirmed }) => {
       const path = `${this.path}/offers/${id}`;
       const accept = () => this.act(id, () => api.post(path, {}), "proxy.accept.refused");
       const decline = () => this.act(id, () => api.delete(path));
       return html`<section class="card proxy-request">
         <p><strong>${parts("proxy.asks", { name: asWritten(labelOf(giver)) })}</strong></p>
-        <p>${t("proxy.asks.text")}</p>
+        <p>${t(confirmed ? "proxy.asks.answers" : "proxy.asks.text")}</p>
         ${this.problemAt(id)}
         <div class="actions">
           ${button(t("proxy.accept"), { busy: this.busy, onClick: accept })}
-          ${button(t("proxy.decline"), { kind: "quiet", busy: this.busy, onClick: decline })}
+          ${confirmed ? nothing : button(t("proxy.decline"), { kind: "quiet", busy: this.busy, onClick: decline })}
         </div>
       </section>`;
     };
@@ -195,7 +222,7 @@ export class Proxies extends Work {
     const isOwn = ({ id }) => id && [id, ""].includes(member);
     /** @param {Schemas["OfferView"]} offer */
     const either = (offer) =>
-      isOwn(offer.holder) ? card(offer) : isOwn(offer.member) ? this.#offered(offer) : nothing;
+      isOwn(offer.holder) ? card(offer) : isOwn(offer.member) && !offer.confirmed ? this.#offered(offer) : nothing;
     return this.#shown.offers.map(either);
   }
 
@@ -264,11 +291,16 @@ export class Proxies extends Work {
   }
 
   /** @param {Schemas["OfferView"]} offer */
-  #offered({ id, holder }) {
+  #offered({ id, member: giver, holder }) {
+    const member = this.owner.members?.find((own) => own.id === giver.id);
     const withdraw = () => this.act(id, () => api.delete(`${this.path}/offers/${id}`));
-    return html`<section class="card" role="status">
-      <p><strong>${parts("proxy.offered", { name: asWritten(labelOf(holder)) })}</strong></p>
-      <p>${t("proxy.offered.text")}</p>
+    return html`<section class="card proxy-offered">
+      ${this.whoseLine(giver)}
+      <div role="status">
+        <p><strong>${parts("proxy.offered", { name: asWritten(labelOf(holder)) })}</strong></p>
+        <p>${t("proxy.offered.text")}</p>
+      </div>
+      ${member ? this.#directing?.answersView(member) : nothing}
       ${this.problemAt(id)}
       <div class="actions">${button(t("proxy.back"), { busy: this.busy, onClick: withdraw })}</div>
     </section>`;
@@ -285,7 +317,7 @@ export class Proxies extends Work {
     const takeBack = () => this.#end(proxy, this.path, { voter: proxy.member.id });
     const back = button(t("proxy.back"), { busy: this.busy, onClick: takeBack });
     const instructions = () =>
-      this.#directing?.givenView(member, proxy) ?? html`${this.problemAt(member.id)} ${this.#instructing(proxy)}`;
+      this.#directing?.answersView(member) ?? html`${this.problemAt(member.id)} ${this.#instructing(proxy)}`;
     return html`<section class="card">
       ${this.whoseLine(member)}
       <p><strong>${parts("proxy.gave", { name: asWritten(labelOf(proxy.holder)) })}</strong></p>
@@ -300,27 +332,31 @@ export class Proxies extends Work {
     /** @param {Event} event */
     const give = (event) => {
       event.preventDefault();
-      if (member.key && !ID.test(this.#typed.trim())) return this.refuse(name, t("proxy.holder.id.needed"));
+      const typed = (this.#typed[member.id] ?? "").trim();
+      if (member.key && !ID.test(typed)) return this.refuse(name, t("proxy.holder.id.needed"));
       this.#acting = "";
       this.#words = "proxy.refused";
       return this.tryAt(name, async () => {
-        await this.give(member.id, this.#typed.trim());
-        this.#typed = "";
+        await this.give(member.id, typed);
+        delete this.#typed[member.id];
         await this.#changed();
+        this.#directing?.askForAnswers(member);
       });
     };
     const holder = field({
       name,
       label: t(member.key ? "proxy.holder.id" : "proxy.holder"),
-      hint: `${t("proxy.about")} ${t("proxy.about.instructions")}`,
-      value: this.#typed,
+      hint: member.key ? "" : t("proxy.holder.hint"),
+      value: this.#typed[member.id] ?? "",
       error: this.errorAt(name),
-      onInput: (typed) => (this.#typed = typed),
+      onInput: (typed) => (this.#typed[member.id] = typed),
     });
     return html`<details class="proxy">
-      <summary>${t("proxy.give")}</summary>
+      <summary>${t("proxy.give")}${(this.owner.members?.length ?? 0) > 1 ? html` (${asWritten(nameAndNumber(member))})` : nothing}</summary>
       <form novalidate @submit=${give}>
-        ${holder} ${button(t("proxy.submit"), { type: "submit", busy: this.busy })}
+        ${this.giverLine(member)} ${holder}
+        <p>${this.owner.members ? t("proxy.about.answers") : `${t("proxy.about")} ${t("proxy.about.instructions")}`}</p>
+        ${button(t("proxy.submit"), { type: "submit", busy: this.busy })}
       </form>
       ${ownId(member)}
     </details>`;

@@ -2,8 +2,10 @@
 
 import pytest
 
+from ballot.client.proxies import Proxies
 from ballot.ledger.format.base64url import b64
 from tests.support.api.proxies import agree, listed
+from tests.support.links import link_login, mailed_link
 from tests.support.mail import text_of
 from tests.support.town import FRUIT
 from tests.support.waiting import until
@@ -30,6 +32,7 @@ async def test_the_holder_is_asked_once_and_the_member_hears_of_the_acceptance(t
     request = await only_mail(town, bob, "You are asked to hold a proxy")
     assert "Member: Member 1" in request
     assert f"/meeting/#{b64(meeting)}" in request
+    assert "/link=" not in request
 
 
 async def test_both_hear_once_of_a_proxy_that_the_committee_records_after_the_opening(town):
@@ -53,3 +56,16 @@ async def test_the_mail_does_not_tell_whose_an_id_is(town):
     await ann.proxies(meeting).give(ids["2"])
     assert "Member 2" not in await only_mail(town, ann, "Your proxy is recorded")
     assert "Member: Member 1" in await only_mail(town, bob, "You hold a proxy")
+
+
+async def test_the_request_and_the_confirmation_sign_their_readers_in(town):
+    meeting = (await town.organiser.call_meeting("Owners", proxies=1, personal_links=True)).meeting
+    ann, bob = await listed(town, meeting, 2)
+    await ann.proxies(meeting).give("2")
+    holder = await link_login(town, await mailed_link(town, meeting, bob.account.email, "asks you to vote"))
+    proxies = Proxies(holder.api, meeting)
+    [offer] = (await proxies.own())["offers"]
+    await proxies.accept(offer["id"])
+    member = await link_login(town, await mailed_link(town, meeting, ann.account.email, "Your proxy is recorded"))
+    [proxy] = (await proxies.own())["proxies"]
+    assert (b64(member.id), b64(holder.id)) == (proxy["member"]["id"], proxy["holder"]["id"])

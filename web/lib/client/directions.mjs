@@ -21,8 +21,21 @@ const bytesOf = (text) => /** @type {Uint8Array} */ (unbase64url(text));
  */
 function contestAnswersOf(proxy, { contest_answers: answers }) {
   if (!answers || !(answers.length || proxy.contests_directed)) return null;
-  return answers.map(({ contest, wording, marks }) => ({ contest, wording, marks }));
+  return answers.map(sentMarks);
 }
+
+/** @param {Answer} answer */
+const sentAnswer = ({ motion, wording, answer }) => ({ motion, wording, answer });
+
+/** @param {ContestAnswer} answer */
+const sentMarks = ({ contest, wording, marks }) => ({ contest, wording, marks });
+
+/** Builds the body for a proxy that is only offered, which nobody signs. @param {Form} form */
+export const offeredForm = ({ answers, text, contest_answers: contestAnswers = [] }) => ({
+  answers: answers.map(sentAnswer),
+  text: tidyInstructions(text),
+  contest_answers: contestAnswers.map(sentMarks),
+});
 
 /**
  * Builds the query and the body. With a `key`, they are signed.
@@ -31,7 +44,7 @@ function contestAnswersOf(proxy, { contest_answers: answers }) {
  */
 export async function directionsFor(meeting, proxy, form, key) {
   const text = tidyInstructions(form.text);
-  const answers = form.answers.map(({ motion, wording, answer }) => ({ motion, wording, answer }));
+  const answers = form.answers.map(sentAnswer);
   const contestAnswers = contestAnswersOf(proxy, form);
   const body = { answers, text, ...(contestAnswers && { contest_answers: contestAnswers }) };
   if (!key) return { query: "", body };
