@@ -44,7 +44,7 @@ class RowCache:
 
     def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
         """Raises KeyError if the row was not loaded, which is a bug."""
-        return self._row((row.table, key))  # type: ignore[return-value]  # A cast is a call, for each of 20,000 rows.
+        return cast("R | None", self._row((row.table, key)))
 
     def _row(self, place: Place) -> TableRow | None:
         return self._kept[place]
