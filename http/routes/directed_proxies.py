@@ -87,7 +87,7 @@ class DirectedProxies(Routes):
     @route(
         f"PUT {OFFER}/directions",
         "user",
-        "UnknownProxy UnknownMeeting UnknownMotion WordingChanged BadDefinition MailboxNeeded UpgradeNeeded",
+        "UnknownProxy UnknownMeeting UnknownMotion WordingChanged BadDefinition BadRequest MailboxNeeded UpgradeNeeded",
         by_code=True,
         example={"answers": [], "text": "Vote for Ada as secretary."},
     )

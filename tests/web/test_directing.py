@@ -180,7 +180,8 @@ async def test_a_member_marks_each_elections_own_ballot(pages, has_codes):
 async def test_a_member_names_her_neighbour_and_answers_in_one_visit(pages):
     ada, bo, cy = map(Owner, ("Ada", "Bo", "Cy"))
     assembly = await Assembly.planned(pages.town, bo, [ada, cy])
-    await assembly.chair.add_vote({"questions": [ROOF, *OTHERS]})
+    for question in (ROOF, *OTHERS):
+        await assembly.chair.add_vote({"questions": [question]})
     async with phone_of(pages, assembly, ada) as phone, phone_of(pages, assembly, bo) as holder:
         await give(phone, "Cy")
         await says(phone, "No member has this number", "A name does not work here", "This is the proxy of Ada")
@@ -220,6 +221,23 @@ async def test_unsaved_answers_stay_when_the_neighbour_accepts_meanwhile(pages):
         await says(phone, "You have given your proxy to Bo")
         await press(phone, "Save the instructions")
         await expect(phone.locator(".given-answers dd")).to_have_text(["No"])
+
+
+async def test_answers_wait_for_a_neighbour_whom_the_committee_has_confirmed(pages):
+    ada, bo = Owner("Ada"), Owner("Bo")
+    assembly = await Assembly.planned(pages.town, bo, [ada])
+    await assembly.chair.add_vote({"questions": [ROOF]})
+    async with phone_of(pages, assembly, ada) as phone, phone_of(pages, assembly, bo) as holder:
+        await give(phone, bo.email)
+        await answer(phone, "roof", "No")
+        await press(phone, "Save the instructions")
+        await says(phone, "Bo sees them only after accepting")
+        await assembly.organiser.proxies(assembly.chair.meeting).record(ada.id, bo.id)
+        await says(phone, "You have given your proxy to Bo", "Bo sees them only after accepting")
+        await says(holder, "This proxy is already recorded")
+        await look(holder, "neighbour-confirmed")
+        await press(holder, "Accept the proxy")
+        await expect(holder.locator(".proxy-held dd")).to_have_text(["No"])
 
 
 async def test_the_form_says_for_which_of_two_flats_it_is(pages):

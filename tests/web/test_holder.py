@@ -28,6 +28,14 @@ ROOF = {
 }
 CHAIR = {"text": "Who is to chair?", "method": "plurality", "options": ["Ida", "Jo"], "max_choices": 1}
 CASTS = {"blind": "**/api/votes", "open": "**/named-votes", "mixnet": "**/mixnet/ballot"}
+COUNT_KEYS = """
+globalThis.keys = 0;
+const generateKey = SubtleCrypto.prototype.generateKey;
+SubtleCrypto.prototype.generateKey = function (...given) {
+  globalThis.keys++;
+  return generateKey.apply(this, given);
+};
+"""
 
 
 async def directed(town, answers, scheme="open", *, questions=(ROOF,), weights=(), has_codes=False):
@@ -203,7 +211,7 @@ async def test_at_an_amendment_the_holder_decides_by_the_answers_to_its_motion(p
 
 
 @pytest.mark.extended
-async def test_a_few_ballots_travel_together_each_with_its_own_key_and_without_the_login(pages):
+async def test_keys_are_made_before_the_tap_and_a_few_ballots_travel_together_without_the_login(pages):
     assembly, vote, _ = await directed(pages.town, ["yes"] * 6, "blind")
     casts = []
     status_requests = []
@@ -216,10 +224,11 @@ async def test_a_few_ballots_travel_together_each_with_its_own_key_and_without_t
         await are_together.wait()
         await route.continue_()
 
-    async with phone_of(pages, assembly) as phone:
+    async with phone_of(pages, assembly, script=COUNT_KEYS) as phone:
         await phone.route(CASTS["blind"], only_posts(hold_back))
         phone.on("request", lambda request: request.url.endswith("/status") and status_requests.append(request))
         await assembly.open(vote)
+        await phone.wait_for_function("() => globalThis.keys >= 7")
         await press(phone, "Cast these ballots (6)")
         await expect(phone.locator(".whose")).to_contain_text("Your own vote")
     assert not status_requests
