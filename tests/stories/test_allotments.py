@@ -210,7 +210,7 @@ class Association:
         await says(self.desk, de("rulings.recorded"))
 
     async def an_amendment_changes_the_motion(self) -> None:
-        await self.desk.click("#open-floor")
+        await press(self.desk, de("desk.move"))
         await self.desk.get_by_label(de("chair.floor.text"), exact=True).fill(AMENDMENT)
         await look(self.desk, "desk-floor", checks=False)
         await press(self.desk, de("chair.floor.add"))

@@ -13,6 +13,7 @@ from ballot.voting import codes
 from tests.stories.people import confirm, press, says
 from tests.support.coded import Coded
 from tests.support.drafting import Committee, Vote, contest, winners
+from tests.support.pages.chair import look
 from tests.web.console import signed_in
 from tests.web.controls import choose_language
 from tests.web.desk import OUT_OF_SIGHT, TITLE, choose_item, end_meeting, move_on
@@ -33,7 +34,7 @@ def motion(text: str) -> dict:
     return {"contests": [contest(text, "Yes", "No", "Abstain", method="motion", id="motion")]}
 
 
-async def is_all_in_sight(page: Page, name: str, parts: str = IN_SIGHT) -> None:
+async def is_all_in_sight(page: Page, name: str, parts: str = IN_SIGHT, *, may_warnings_scroll: bool = False) -> None:
     """With SHOTS, it saves a picture in each language, and one on a phone."""
     folder = os.environ.get("SHOTS")
     await expect(page.locator(".now > footer .button.main:not(dialog *, [aria-disabled])")).to_have_count(1)
@@ -44,7 +45,7 @@ async def is_all_in_sight(page: Page, name: str, parts: str = IN_SIGHT) -> None:
             await page.screenshot(path=f"{folder}/desk-{name}-{code}.png")
         assert await page.locator(parts).evaluate_all(OUT_OF_SIGHT) == [], (name, language)
         overflow = await page.locator(".now-warnings").evaluate("(part) => part.scrollHeight - part.clientHeight")
-        assert overflow <= 1, (name, language)
+        assert may_warnings_scroll or overflow <= 1, (name, language)
     await page.set_viewport_size(SIZES["phone"]["viewport"] if folder else SMALL["viewport"])
     if folder:
         await page.screenshot(path=f"{folder}/desk-{name}-phone.png", full_page=True)
@@ -81,7 +82,7 @@ async def a_tie_is_left_for_later(page: Page, committee: Committee, meeting: str
 async def an_amendment_is_carried_by_hands_and_reworded(page: Page, committee: Committee, meeting: str) -> None:
     await press(page, "Show it to the room")
     await expect(page.locator(".room-wall")).to_contain_text("Under discussion")
-    await press(page, "A motion from the floor")
+    await press(page, "Move an amendment")
     await page.fill("#motion", "Replace “£120” by “£105”")
     await press(page, "Make it the next vote")
     await expect(page.locator(TITLE)).to_contain_text("Replace")
@@ -164,6 +165,36 @@ async def test_many_warnings_stay_in_sight_together(pages: Pages) -> None:
         for warning in ("not signed in on a phone", "Fewer than five", "draws lots", "They are the board", "quorum"):
             await expect(page.locator(".now-warnings")).to_contain_text(warning)
         await is_all_in_sight(page, "crowded", IN_SIGHT.replace(" .now-facts,", ""))
+
+
+async def test_no_warnings_push_a_motion_or_its_majority_out_of_sight(pages: Pages) -> None:
+    committee = await Committee.of(pages.town)
+    owners = [LONG_NAME, *(f"Flat {number}" for number in range(8))]
+    meeting = await committee.plan_meeting(owners, scheme="blind", quorum=12, needs_quorum=True, proxies=2)
+    levy = contest(DUES, "Yes", "No", "Abstain", method="motion", rules={"needs": ">=2/3"}, full_text=f"{DUES}\n{AMENDED}")
+    vote = await committee.add_vote(meeting, contests=[levy])
+    await committee.add_vote(meeting, amends=vote.id, **motion("Less"))
+    ids = {line["name"]: line["id"] for line in (await Vote(committee, meeting).get("/roll"))["voters"]}
+    login = signed_in(pages.town.organiser_account)
+    async with pages.at(f"/manage/#{meeting}/summary", script=login, viewport=LAPTOP) as page:
+        await says(page, "Every ballot shows its voter’s number of votes.", "counting by heads protects them")
+        await look(page, "secrecy-prepared")
+    await committee.begin(meeting)
+    for name in owners[:5]:
+        await committee.ask("PUT", f"/meetings/{meeting}/attendance/{ids[name]}", {"present": True})
+    for member, holder in ((4, 1), (5, 1), (6, 8)):
+        await Vote(committee, meeting).post("/proxies", member=ids[owners[member]], holder=ids[owners[holder]])
+    for name in (LONG_NAME, owners[2]):
+        await committee.ask("PUT", f"/elections/{vote.id}/exclusions/{ids[name]}", {"reason": "It is their roof."})
+    async with pages.at(f"/manage/#{meeting}/room", script=login, viewport=LAPTOP) as page:
+        await choose_item(page, DUES)
+        await says(page, "Not every vote is secret", "decides nothing", "It is their roof.", "not signed in on a phone")
+        await expect(page.get_by_text("Every ballot shows")).to_be_hidden()
+        essentials = "#now-title, .now-body .full-text, .now-facts, .now > footer .button:visible"
+        await is_all_in_sight(page, "owners", essentials, may_warnings_scroll=True)
+        await page.click(".secrecy-line summary")
+        await expect(page.get_by_text("Every ballot shows")).to_be_visible()
+        assert await page.locator(essentials).evaluate_all(OUT_OF_SIGHT) == []
 
 
 @pytest.mark.extended

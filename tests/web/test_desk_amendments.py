@@ -20,7 +20,8 @@ async def test_an_amendment_is_moved_on_its_motions_card_and_falls_with_it(town,
     async with console.at(f"{meeting}/room") as sue:
         page = sue.page
         await press(page, "A motion from the floor")
-        await expect(page.get_by_label("It amends")).to_have_value(main.id)
+        await expect(page.locator("dialog[open] h2")).to_have_text("A motion from the floor")
+        await expect(page.locator("dialog[open]")).not_to_contain_text("The contract")
         await page.keyboard.press("Escape")
         await press(page, "Correct the wording")
         await press(page, "Save the correction")
@@ -53,3 +54,21 @@ async def test_a_volunteer_takes_the_place_of_a_lone_candidate_who_declined(town
         await press(page, "Nominate them")
         await expect(page.locator(".now-body")).to_contain_text("Di")
         await expect(page.locator("#items li")).to_have_count(1)
+
+
+async def test_a_nomination_from_the_floor_takes_one_name(town, console):
+    committee = await Committee.of(town)
+    meeting = await committee.meeting()
+    offices = [contest("Chair", "Ada", "Bo"), contest("Clerk", "Cy", if_unopposed="elected")]
+    vote = await committee.add_vote(meeting, contests=offices)
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await press(page, "Add a candidate")
+        await page.get_by_label("The candidate’s name").fill("Bo")
+        await press(page, "Add the name")
+        await expect(page.locator("dialog[open] [role=alert]")).to_contain_text("Bo")
+        await page.get_by_label("For which office?").select_option(label="Clerk")
+        await look(page, "floor-nomination")
+        await press(page, "Add the name")
+        await expect(page.locator(".now-body")).to_contain_text("Cy · Bo")
+    assert [question["options"] for question in (await vote.get())["questions"]] == [["Ada", "Bo"], ["Cy", "Bo"]]

@@ -152,7 +152,7 @@ async def an_election_and_a_name_come_from_the_floor(page):
         await page.fill(f"#option-0-{number}", name)
     await page.click("main form button.main")
     await page.wait_for_selector(".now h2:has-text('Who shall audit?')")
-    await page.click("text=Add a candidate, or edit")
+    await page.get_by_role("button", name="Edit", exact=True).click()
     await expect(page.get_by_role("heading", name="Edit: Who shall audit?")).to_be_focused()
     await page.fill("#option-0-1", "Cy")
     await page.reload()
@@ -163,7 +163,7 @@ async def an_election_and_a_name_come_from_the_floor(page):
 
 
 async def a_colleague_opens_the_vote_that_is_being_amended(town, chair, page):
-    await page.click("text=Add a candidate, or edit")
+    await page.get_by_role("button", name="Edit", exact=True).click()
     await page.fill("#option-0-1", "Dee")
     [election] = [vote["id"] for vote in (await chair.show())["votes"] if vote["title"] == "Who shall audit?"]
     await town.organiser.open(unb64(election))

@@ -4,6 +4,8 @@ import asyncio
 import re
 from pathlib import Path
 
+from datetime import UTC, datetime, timedelta
+
 import pytest
 from playwright.async_api import Page, expect
 
@@ -59,7 +61,15 @@ async def a_phone_dies_and_the_chair_is_asked(club: Club, meeting: str, bob: Vot
     await desk.wait_for_selector("dialog[open]:has-text('1 member has not voted'):has-text('Bob')")
     await desk.click("text=Keep it open")
     [open_vote] = (await club.town.organiser.chair(unb64(meeting)).show())["votes"]
+    await desk.clock.install()
+    await desk.clock.pause_at(datetime.now(UTC) + timedelta(minutes=2))
     await bob.ask_credential(await bob.fetch_election(unb64(open_vote["id"])))  # His phone dies before it casts.
+    await desk.click("text=Close the vote")
+    await desk.wait_for_selector("dialog[open]:has-text('may still be on its way')")
+    await expect(desk.locator(".now-warnings")).not_to_contain_text("A phone may have failed")
+    await desk.click("text=Keep it open")
+    await desk.clock.fast_forward(20_000)
+    await desk.clock.resume()
     await desk.wait_for_selector(".now-warnings > .notice:has-text('1 started, but not finished')")
     await look_at_console(desk, "begun")
     async with club.at(f"/meeting/#{meeting}", "phone") as borrowed:

@@ -23,9 +23,8 @@ from tests.web.shots import SIZES, flaws
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
-async def move_amendment(hall, page, text, motion_id):
-    await page.click("#open-floor")
-    await expect(page.get_by_label("It amends")).to_have_value(b64(motion_id))
+async def move_amendment(hall, page, text):
+    await page.get_by_role("button", name="Move an amendment").click()
     await page.fill("#motion", text)
     await shot(page, "desk-amendment")
     await page.get_by_role("button", name="Make it the next vote").click()
@@ -53,7 +52,7 @@ async def test_amendments_repeats_and_substitutes_stand_where_the_chair_recorded
         page = ute.page
         await expect(page.locator("#items li").last).to_have_text("1 Raise the fee?")
         for text, hands in (("Make it £99", (5, 1)), ("Make it £50", (2, 4))):
-            await hall.hold(await move_amendment(hall, page, text, again), *hands)
+            await hall.hold(await move_amendment(hall, page, text), *hands)
             await expect(page.locator(".result .asked")).to_have_text(text)
         await move_on(page, "Raise the fee?")
         await expect(page.locator(".now")).to_contain_text("An amendment was carried")

@@ -135,7 +135,7 @@ async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_pa
     ann, *others = await listed(town, chair.meeting, weight=[12.5, 30, 7.25, 4])
     bo, cy, di = (Attendee(voter, chair.meeting) for voter in others)
     name = b64(chair.meeting)
-    async with console.at(f"{name}/room") as sue, pages.at(f"/meeting/#{name}", "phone") as phone:
+    async with console.at(f"{name}/summary") as sue, pages.at(f"/meeting/#{name}", "phone") as phone:
         page = sue.page
         await page.wait_for_selector("text=Most votes could be told from their weights")
         await look(page, "suggested")

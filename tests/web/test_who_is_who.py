@@ -143,7 +143,7 @@ async def test_a_meeting_asks_for_another_name_if_two_people_differ_only_in_capi
         await says(page, "the same person?", "If not, give one of them a name that voters can tell apart")
         await expect(page.get_by_role("button", name="No, they are different")).to_have_count(0)
         await look(page, "desk-namesakes")
-        await press(page, "Add a candidate, or edit")
+        await page.get_by_role("button", name="Edit", exact=True).click()
         await page.fill("#option-0-0", "Ann B. Lee")
         await press(page, "Somebody else")
         await page.click("main .actions button.main")

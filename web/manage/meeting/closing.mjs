@@ -2,27 +2,27 @@
 // Closing a vote in the room, also for a show of hands. It cannot be undone, so the chair is asked while a ballot is missing.
 
 import { api } from "../../ui/api.mjs";
-import { ask, asWritten, button, dialog, notice } from "../../ui/components.mjs";
+import { ask, asWritten, button, dialog } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { awaitsNames, someOf } from "../parts/names.mjs";
 import { votesIn } from "../parts/next.mjs";
 import { wholeRoll } from "../parts/roll-pages.mjs";
-import { readSecrecy, secrecyNotice } from "../parts/secrecy.mjs";
+import { readSecrecy, secrecyLine } from "../parts/secrecy.mjs";
 import { nameOf } from "../roll/member-list.mjs";
 import { proxyWarning } from "./focus/proxy-warnings.mjs";
-
-/** For ballots whose member has a credential. Nobody knows whose they are. @param {number} count */
-export const unfinishedNote = (count) =>
-  count > 0 ? notice({ kind: "warn", title: t("chair.begun", { count }), text: t("chair.begun.text") }) : nothing;
 
 export class Closing {
   /** Draws the question to the chair, given how many have voted by now. @type {(voted: number) => unknown} */
   dialog = () => nothing;
 
-  /** @param {import("../desk.mjs").Desk} desk @param {import("./hands.mjs").Hands} hands They are recorded with the close. */
-  constructor(desk, hands) {
+  /**
+   * @param {import("../desk.mjs").Desk} desk @param {import("./hands.mjs").Hands} hands They are recorded with the close.
+   * @param {import("./unfinished-ballots.mjs").UnfinishedBallots} unfinished
+   */
+  constructor(desk, hands, unfinished) {
+    this.unfinished = unfinished;
     this.desk = desk;
     this.hands = hands;
   }
@@ -51,7 +51,7 @@ export class Closing {
     const uncast = byHand ? nothing : await this.#readUncast();
     const text = html`${uncast}<p><strong>${t("chair.turnout", { cast: votesIn(vote), count: vote.roll_size })}</strong></p>
       ${missing.length ? html`<p>${t("chair.close.missing", { count: missing.length })}<br />${asWritten(someOf(missing, nameOf))}</p>` : nothing}
-      ${unfinishedNote(vote.issued - vote.cast)} ${secrecyNotice(exposed)}
+      ${this.unfinished.beforeClosing(vote)} ${secrecyLine(exposed, { isOpened: true })}
       <p>${t(byHand ? "hands.all.text" : "chair.close.text")}</p>`;
     const onYes = () => hands.whileClosing(async () => hands.close(vote, byHand ? await readMissing() : []));
     const [title, yes] = byHand ? [t("hands.all"), t("hands.all.yes")] : [t("chair.close.ask"), t("chair.close.yes")];

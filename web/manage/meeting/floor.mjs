@@ -38,16 +38,9 @@ export class Floor extends Component {
     return waiting(this.desk.meeting).filter(isAmendable);
   }
 
-  /** The motion in focus or the one that it amends, or else the one that the room is shown. */
-  get #suggestion() {
-    const { business } = this.steps;
-    const subjects = [business.item(business.focus)?.amends, business.focus, this.desk.meeting.agenda?.debated];
-    return subjects.find((subject) => this.#amendable.some(({ id }) => id === subject)) ?? "";
-  }
-
   /** Opens the form. @param {string} [amends] The id of the motion to which an amendment is moved. */
-  open(amends) {
-    if (amends || !this.#motion.text) this.form.set({ amends: amends ?? this.#suggestion, inherits: true });
+  open(amends = "") {
+    if (amends !== this.form.values.amends) this.form.set({ amends, inherits: true });
     this.dialog.open();
   }
 
@@ -77,12 +70,10 @@ export class Floor extends Component {
     const weights = inheritsHeads ? { weight: members, decimals: 0 } : { weight, decimals };
     const contest = new ContestForm(desk, motion, 0, change, { ...NO_ROLL, voters: members, ...weights });
     const onInput = (text) => contest.change({ text });
-    const motions = [{ id: "", title: t("chair.floor.amends.none") }, ...this.#amendable];
-    const options = motions.map(({ id, title }) => /** @type {[string, string]} */ ([id, title]));
     const words = motion.candidates.map(({ name }) => name).join(" · ");
     const content = html`
+      ${parent ? html`<p class="soft">${t("meeting.amends", { title: parent.title })}</p>` : nothing}
       ${form.field("motion", { label: t("chair.floor.text"), value: motion.text, maxlength: 2000, onInput })}
-      ${options.length > 1 ? form.field("amends", { label: t("chair.floor.amends"), value: amends ?? "", options }) : nothing}
       ${parent ? this.#inheritance(parent.questions[0]) : nothing}
       ${majorityFields(contest, motion.rules, (rules) => contest.set(rules))}
       ${moreFields({ id: "floor-answers", label: t("chair.floor.answers", { words }), content: answerFields(contest) })}
@@ -90,12 +81,13 @@ export class Floor extends Component {
     const fields = form.view(content, () => this.#add(motion, amends));
     return [
       button(t("chair.floor"), { id: "open-floor", onClick: () => this.open() }),
-      this.dialog.view(t(amends ? "desk.move" : "chair.floor"), fields),
+      this.dialog.view(t(form.values.amends ? "desk.move" : "chair.floor"), fields),
     ];
   }
 
   async #add(motion, amends) {
     const { desk, form } = this;
+    if (form.values.amends && !amends) return form.refuse("motion", t("chair.floor.too_late"));
     if (!motion.text.trim()) return form.refuse("motion", t("chair.floor.missing"));
     const fault = firstFault([motion]);
     if (fault) return desk.refuse(fault.field, fault.text);

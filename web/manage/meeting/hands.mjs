@@ -154,7 +154,7 @@ export class Hands {
   fewPhones(entitled, exclusions) {
     const online = entitled - this.#offline(exclusions).length;
     const isExposed = entitled >= CROWD && online > 0 && online < CROWD;
-    return isExposed ? notice({ kind: "warn", text: t("hands.few_phones") }) : nothing;
+    return isExposed ? t("hands.few_phones") : "";
   }
 
   /**

@@ -15,6 +15,7 @@ import { keptList } from "../parts/keep.mjs";
 import { Report } from "../parts/mail.mjs";
 import { meetingScreens } from "../parts/tabs.mjs";
 import { readProxies } from "../roll/proxy-list.mjs";
+import { WeightClasses } from "../roll/weight-classes.mjs";
 import { copyTasks, copyTasksView } from "./copy-tasks.mjs";
 import { unsavedVote } from "./editor.mjs";
 import { itemsOf } from "./items.mjs";
@@ -33,6 +34,7 @@ import { seatsAndMethod } from "./votes.mjs";
 export class Screen extends Component {
   mail = new Report(this.desk);
   obstacles = new Obstacles(this.desk);
+  classes = new WeightClasses(this.desk);
   /** Whether the members have codes, and none of them an email address. */
   #hasOnlyLetters = false;
   /** @type {Schemas["CommitteeProxyList"] | null} */
@@ -44,6 +46,7 @@ export class Screen extends Component {
       readProxies(this.desk).then((list) => (this.#proxies = list)),
       this.#has("invite") && this.mail.load(),
       this.#isPlanning && this.obstacles.load(),
+      this.#isPlanning && this.desk.election.roll_size && this.classes.load(),
       this.#has("letters") && this.#loadAddresses(),
     ]);
   }
@@ -164,7 +167,8 @@ export class Screen extends Component {
     const others = this.#meeting.votes.filter((vote) => vote.status !== "cancelled" && vote.named !== election.named);
     const titles = others.map(({ title }) => title).join(" · ");
     const exceptions = html`<div class="small soft">${t(election.named ? "chair.except.secret" : "chair.except.named", { titles })}</div>`;
-    return { ...row, text: [election.named ? t("summary.named") : row.text, titles ? exceptions : nothing] };
+    const usual = election.named ? t("summary.named") : row.text;
+    return { ...row, text: [usual, titles ? exceptions : nothing, this.classes.secrecy()] };
   }
 
   /** What most meetings do without. @param {Row[]} rows */

@@ -6,7 +6,10 @@ import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 
-/** @typedef {import("#api").Schemas["SecrecyWarning"]} Warning */
+/**
+ * @typedef {import("#api").Schemas["SecrecyWarning"]} Warning
+ * @typedef {{isOpened?: boolean, inMeeting?: boolean}} Setting It decides which remedy is offered.
+ */
 
 const MAX_NAMED_CLASSES = 10;
 
@@ -33,8 +36,8 @@ function classesOf(warnings) {
   return t("secrecy.class.which", { classes: listed.join("; ") });
 }
 
-/** @param {Warning["cause"]} cause @param {Warning[]} warnings @param {boolean} isOpened */
-function explanation(cause, warnings, isOpened) {
+/** @param {Warning["cause"]} cause @param {Warning[]} warnings @param {Setting} setting */
+function explanation(cause, warnings, { isOpened = true, inMeeting = false }) {
   if (cause === "turnout") return `${t("secrecy.all")} ${t(isOpened ? "secrecy.remedy.more" : "secrecy.remedy.tell")}`;
   if (cause !== "class")
     return `${t(`secrecy.${cause}`, { count: ballotsIn(warnings) })} ${t(`secrecy.remedy.${cause}`)}`;
@@ -45,24 +48,37 @@ function explanation(cause, warnings, isOpened) {
     alone && t("secrecy.alone", { count: alone }),
     few && t("secrecy.few", { count: few }),
     classesOf(warnings),
-    t(isOpened ? "secrecy.remedy.more" : "secrecy.remedy.class"),
+    t(isOpened ? "secrecy.remedy.more" : inMeeting ? "secrecy.remedy.meeting" : "secrecy.remedy.class"),
   ]
     .filter(Boolean)
     .join(" ");
 }
 
-/**
- * One notice, with a paragraph for each cause.
- * @param {Warning[]} warnings @param {{title?: string, isOpened?: boolean}} [options]
- */
-export function secrecyNotice(warnings, { title = t("secrecy.title"), isOpened = true } = {}) {
+/** Explains each cause in a paragraph. @param {Warning[]} warnings @param {Setting} setting */
+function paragraphs(warnings, setting) {
   const causes = [...new Set(warnings.map(({ cause }) => cause))];
   /** @param {Warning["cause"]} cause @param {number} position */
   const paragraph = (cause, position) => {
     const own = warnings.filter((warning) => warning.cause === cause);
-    return html`${position ? html`<br /><br />` : nothing}${explanation(cause, own, isOpened)}`;
+    return html`${position ? html`<br /><br />` : nothing}${explanation(cause, own, setting)}`;
   };
-  return causes.length ? notice({ kind: "warn", title, text: causes.map(paragraph) }) : nothing;
+  return causes.map(paragraph);
+}
+
+/** Draws one notice that explains all causes. @param {Warning[]} warnings @param {Setting} [setting] */
+export function secrecyNotice(warnings, setting = {}) {
+  const text = paragraphs(warnings, setting);
+  return warnings.length ? notice({ kind: "warn", title: t("secrecy.title"), text }) : nothing;
+}
+
+/**
+ * Draws one line for the room, which unfolds to the causes.
+ * @param {Warning[]} warnings @param {{isOpened?: boolean, more?: unknown}} [options] `more` stands below the causes.
+ */
+export function secrecyLine(warnings, { isOpened = false, more = nothing } = {}) {
+  if (!warnings.length) return nothing;
+  return html`<div class="notice warn secrecy-line" role="status"><details><summary>${t("secrecy.title")}</summary>
+    <p>${paragraphs(warnings, { isOpened, inMeeting: true })}</p>${more}</details></div>`;
 }
 
 /**

@@ -5,7 +5,7 @@ import { notice, progress } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../parts/component.mjs";
-import { secrecyNotice } from "../parts/secrecy.mjs";
+import { secrecyLine, secrecyNotice } from "../parts/secrecy.mjs";
 import { outvotedWarning } from "../questions/groups.mjs";
 import { namingSuggestion } from "../questions/naming.mjs";
 
@@ -47,12 +47,22 @@ export class WeightClasses extends Component {
       : [];
   }
 
-  /** `present`: a running meeting counts only those who could vote now, in the next `vote`. */
-  secrecy({ present = false, vote = this.desk.election } = {}) {
+  /** Explains whose votes are not secret, while an election or a meeting is prepared. */
+  secrecy() {
+    const { election, meeting } = this.desk;
+    if (election.named) return nothing;
+    const warning = secrecyNotice(this.#shown.warnings, { isOpened: false, inMeeting: Boolean(meeting) });
+    return html`${warning}${this.#exposesMost(false) ? namingSuggestion(this.desk, election) : nothing}`;
+  }
+
+  /** Says it in one line, for a meeting's next vote or for all. @param {string} [remark] Another risk, which shares that line. */
+  secrecyLine(vote = this.desk.election, remark = "") {
+    const { warnings } = this.#shown;
     if (vote.named) return nothing;
-    const title = t(present ? "secrecy.title.present" : "secrecy.title");
-    const warning = secrecyNotice(this.#shown.warnings, { title, isOpened: false });
-    return html`${warning}${this.#exposesMost(present) ? namingSuggestion(this.desk, vote) : nothing}`;
+    if (!warnings.length) return remark ? notice({ kind: "warn", text: remark }) : nothing;
+    const isRunning = this.desk.meeting.state === "running";
+    const suggestion = this.#exposesMost(isRunning) ? namingSuggestion(this.desk, vote) : nothing;
+    return secrecyLine(warnings, { more: [remark ? html`<p>${remark}</p>` : nothing, suggestion] });
   }
 
   /** Whether weights or groups give most votes away. */

@@ -42,6 +42,9 @@ function factsView(vote, question) {
   </dl>`;
 }
 
+/** Draws the rules of a vote that has only one question, which can then stay in sight. @param {Vote} vote */
+export const soleFacts = (vote) => (vote.questions.length === 1 ? factsView(vote, vote.questions[0]) : nothing);
+
 /** @param {Vote} vote @param {{hasFacts: boolean}} options */
 export function ballotView(vote, { hasFacts }) {
   /** @param {Question} question */

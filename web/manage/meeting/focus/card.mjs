@@ -1,5 +1,5 @@
 // @ts-check
-// The card in the middle of the chair's desk. Only its body scrolls, so warnings and buttons stay in sight.
+// The card in the middle of the chair's desk. Its body and its warnings scroll, so the rules and the buttons stay in sight.
 
 import { asWritten } from "../../../ui/components.mjs";
 import { t } from "../../../ui/i18n.mjs";
@@ -11,6 +11,7 @@ import { html, nothing } from "../../../ui/page.mjs";
  * @property {string[]} labels What it is, above the title. Empty ones are skipped.
  * @property {{text: string, kind?: "good" | "warn"}} [tag] Its state.
  * @property {unknown} body
+ * @property {unknown} [facts] How the vote is decided.
  * @property {unknown} [warnings] Also the choices on which the buttons depend.
  * @property {unknown} [tools] Links to what is seldom needed.
  * @property {unknown} [buttons]
@@ -26,7 +27,8 @@ const IGNORING_DOUBLE_CLICKS = {
 };
 
 /** @param {Card} card */
-export function cardView({ title, labels, tag, body, warnings = nothing, tools = nothing, buttons = nothing }) {
+export function cardView(card) {
+  const { title, labels, tag, body, facts = nothing, warnings = nothing, tools = nothing, buttons = nothing } = card;
   return html`<section class="now" aria-labelledby="now-title">
     <header>
       <p>${labels.filter(Boolean).join(" · ")}</p>
@@ -34,6 +36,7 @@ export function cardView({ title, labels, tag, body, warnings = nothing, tools =
       ${tag ? html`<span class="tag ${tag.kind ?? ""}">${tag.text}</span>` : nothing}
     </header>
     <div class="now-body" tabindex="0" role="group" aria-label=${t("desk.details")}>${body}</div>
+    <div class="now-rules">${facts}</div>
     <div class="now-warnings" tabindex="0" role="group" aria-label=${t("desk.warnings")}>${warnings}</div>
     <div class="tools">${tools}</div>
     <footer class="actions" @click=${IGNORING_DOUBLE_CLICKS}>${buttons}</footer>

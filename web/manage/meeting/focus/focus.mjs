@@ -19,6 +19,7 @@ import { numberOfItem } from "../item-state.mjs";
 import { hasCandidates, held, isAboutMotions, isAmendable, waiting } from "../votes.mjs";
 import { cardView } from "./card.mjs";
 import { endingCard } from "./ending.mjs";
+import { FloorNomination } from "./floor-nomination.mjs";
 import { HeldVote } from "./held-vote.mjs";
 import { OpenVote } from "./open-vote.mjs";
 import { WaitingVote } from "./waiting-vote.mjs";
@@ -50,6 +51,7 @@ export class Focus {
     this.hands = new Hands(controls);
     this.annulling = new Annulling(controls, (repeat) => business.choose(repeat));
     this.rulings = new Rulings(desk, () => business.loadResults(true).then(controls.refresh));
+    this.nomination = new FloorNomination(steps);
     this.waiting = new WaitingVote(this);
     this.open = new OpenVote(this);
     this.held = new HeldVote(this);
@@ -117,7 +119,8 @@ export class Focus {
   amendLink(vote) {
     if (this.desk.isObserver) return nothing;
     if (isAmendable(vote)) return linkButton(t("desk.move"), () => this.editing.move(vote));
-    return isAboutMotions(vote) ? nothing : linkButton(t("chair.amend.candidates"), () => this.editing.amend(vote));
+    if (isAboutMotions(vote)) return nothing;
+    return [this.nomination.view(vote), linkButton(t("chair.amend"), () => this.editing.amend(vote))];
   }
 
   /** Draws what the chair can do to a motion without a vote. It scrolls with the wording, to leave room for warnings. @param {Vote} vote */

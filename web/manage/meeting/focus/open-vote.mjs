@@ -6,10 +6,11 @@ import { parts, t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { Withdrawals } from "../../dashboard/withdrawals.mjs";
 import { hasEverybodyVoted } from "../../parts/next.mjs";
-import { readSecrecy, secrecyNotice } from "../../parts/secrecy.mjs";
+import { readSecrecy, secrecyLine } from "../../parts/secrecy.mjs";
 import { hasQuorumRule, Quorums } from "../../roll/quorum.mjs";
-import { Closing, unfinishedNote } from "../closing.mjs";
+import { Closing } from "../closing.mjs";
 import { largeFigure } from "../room-side.mjs";
+import { UnfinishedBallots } from "../unfinished-ballots.mjs";
 import { VoteQuorum } from "../vote-quorum.mjs";
 import { ballotView } from "./ballot-facts.mjs";
 import { proxyWarning } from "./proxy-warnings.mjs";
@@ -32,7 +33,8 @@ export class OpenVote {
     const { desk, steps, hands } = focus;
     this.focus = focus;
     this.meetingQuorum = new VoteQuorum(desk);
-    this.closing = new Closing(desk, hands);
+    this.unfinished = new UnfinishedBallots(desk.page);
+    this.closing = new Closing(desk, hands, this.unfinished);
     this.withdrawals = new Withdrawals(
       desk,
       steps.controls.refresh,
@@ -56,16 +58,17 @@ export class OpenVote {
     const { desk, hands, annulling } = this.focus;
     const told = this.turnout.id === vote.id ? this.turnout : vote;
     const cast = Math.max(vote.cast, told.cast);
-    const issued = Math.max(vote.issued, told.issued);
+    const turnout = { id: vote.id, cast, issued: Math.max(vote.issued, told.issued) };
+    this.unfinished.follow(turnout);
     const voted = cast + hands.count;
-    const secrecy = voted >= vote.roll_size ? secrecyNotice(this.#exposed, { isOpened: false }) : nothing;
+    const secrecy = voted >= vote.roll_size ? secrecyLine(this.#exposed) : nothing;
     const label = parts("chair.turnout", { cast: largeFigure(voted), count: vote.roll_size });
     const uncast = proxyWarning(this.focus.steps.business.entriesOf(vote.id), "directed_uncast");
     return {
       tag: { text: t("chair.running"), kind: "good" },
       body: html`${ballotView(vote, { hasFacts: false })} ${progress({ label, value: voted, max: vote.roll_size })}
         ${this.quorums?.view()} ${hands.view(this.closing.button(vote, true))}`,
-      warnings: [this.meetingQuorum.running(vote), uncast, unfinishedNote(issued - cast), secrecy],
+      warnings: [this.meetingQuorum.running(vote), uncast, this.unfinished.warning(turnout), secrecy],
       tools: [desk.meeting?.code_file_lost_at ? nothing : this.withdrawals.view(), annulling.view(vote, [])],
       buttons: desk.isObserver ? nothing : [this.closing.button(vote, false), this.closing.dialog(voted)],
     };

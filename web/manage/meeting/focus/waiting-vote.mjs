@@ -19,7 +19,7 @@ import { WeightClasses } from "../../roll/weight-classes.mjs";
 import { Exclusions } from "../exclusions.mjs";
 import { Obstacles } from "../obstacles.mjs";
 import { hasCandidates } from "../votes.mjs";
-import { ballotView } from "./ballot-facts.mjs";
+import { ballotView, soleFacts } from "./ballot-facts.mjs";
 import { capWarning, proxyWarning } from "./proxy-warnings.mjs";
 import { Rewording } from "./rewording.mjs";
 import { TieRule } from "./tie-rule.mjs";
@@ -91,12 +91,13 @@ export class WaitingVote {
       const { body: form, buttons } = this.rewording.card(vote, reword);
       return { tag, body: [form, links], warnings: undone, tools: [steps.showing(vote.id), amending], buttons };
     }
-    const body = [this.#annulled(vote), ballotView(vote, { hasFacts: true }), links];
+    const facts = soleFacts(vote);
+    const body = [this.#annulled(vote), ballotView(vote, { hasFacts: facts === nothing }), links];
     if (steps.business.runningVote)
-      return { tag, body, warnings: steps.runningNotice(), tools: amending, buttons: steps.onward(vote.id) };
-    if (this.#loaded !== vote.id || !entries.length) return { tag, body };
+      return { tag, body, facts, warnings: steps.runningNotice(), tools: amending, buttons: steps.onward(vote.id) };
+    if (this.#loaded !== vote.id || !entries.length) return { tag, body, facts };
     const outdated = vote.first_round && obstaclesIn(entries).find(({ cause }) => cause);
-    if (outdated) return { tag, body, tools: amending, ...this.#outdatedRound(vote, outdated) };
+    if (outdated) return { tag, body, facts, tools: amending, ...this.#outdatedRound(vote, outdated) };
     const exclusions = this.exclusions.from(vote.id);
     const withoutPhone = this.focus.hands.withoutPhone(this.focus.members.roll, !isNamed(vote), exclusions);
     const slips = withoutPhone === nothing || isNamed(vote) ? nothing : this.#printSlips(vote);
@@ -106,6 +107,7 @@ export class WaitingVote {
     return {
       tag,
       body: [...body, this.#review?.effects(vote)],
+      facts,
       warnings: [restoreWarning(vote), undone, oldWording, reason, this.#warnings(vote, entries), withoutPhone],
       tools: desk.isObserver ? nothing : [tools, slips, this.#withdrawal(vote)],
       buttons: [this.#buttons(vote, entries), action],
@@ -125,6 +127,7 @@ export class WaitingVote {
     const { steps } = this;
     const { present } = steps.business.meeting.presence;
     const entitled = this.exclusions.quorum.presence(vote.id)?.present ?? 0;
+    const fewPhones = this.focus.hands.fewPhones(entitled, this.exclusions.from(vote.id));
     const obstacles = obstaclesIn(entries).filter(({ refusal }) => !SAID_OTHERWISE.includes(refusal));
     return html`${obstacles.map((obstacle) => this.obstacles.notice(obstacle, vote))}
       ${this.#round ? roundChangeNotices(this.#round) : nothing}
@@ -133,8 +136,7 @@ export class WaitingVote {
       ${vote.first_round || !hasCandidates(vote) ? nothing : this.#review?.warnings(vote, steps.controls.refresh)}
       ${this.#keys(vote)} ${this.exclusions.notices(vote)} ${this.focus.members.warnings()}
       ${proxyWarning(entries, "holder_absent")} ${capWarning(this.desk, this.focus.members.proxyList)}
-      ${isNamed(vote) ? nothing : this.focus.hands.fewPhones(entitled, this.exclusions.from(vote.id))}
-      ${present ? this.classes.secrecy({ present: true, vote }) : nothing}`;
+      ${present && !isNamed(vote) ? this.classes.secrecyLine(vote, fewPhones) : nothing}`;
   }
 
   /** @param {Vote} vote */
