@@ -171,7 +171,9 @@ async def test_no_warnings_push_a_motion_or_its_majority_out_of_sight(pages: Pag
     committee = await Committee.of(pages.town)
     owners = [LONG_NAME, *(f"Flat {number}" for number in range(8))]
     meeting = await committee.plan_meeting(owners, scheme="blind", quorum=12, needs_quorum=True, proxies=2)
-    levy = contest(DUES, "Yes", "No", "Abstain", method="motion", rules={"needs": ">=2/3"}, full_text=f"{DUES}\n{AMENDED}")
+    levy = contest(
+        DUES, "Yes", "No", "Abstain", method="motion", rules={"needs": ">=2/3"}, full_text=f"{DUES}\n{AMENDED}"
+    )
     vote = await committee.add_vote(meeting, contests=[levy])
     await committee.add_vote(meeting, amends=vote.id, **motion("Less"))
     ids = {line["name"]: line["id"] for line in (await Vote(committee, meeting).get("/roll"))["voters"]}

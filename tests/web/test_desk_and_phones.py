@@ -221,7 +221,7 @@ async def test_the_chair_runs_a_meeting_from_one_desk_on_a_laptop(club):
 
 async def the_meeting_is_adjourned_and_resumed(page, phone):
     await page.click("#open-ending")
-    await page.get_by_role("button", name="Adjourn the meeting").click()
+    await page.get_by_role("button", name="Take a break").click()
     await page.click("dialog[open] button.main")
     await expect(phone.locator("main")).to_contain_text("The meeting is adjourned")
     await expect(phone.get_by_role("button", name="I am here")).to_have_count(0)

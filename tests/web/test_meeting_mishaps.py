@@ -2,9 +2,8 @@
 
 import asyncio
 import re
-from pathlib import Path
-
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pytest
 from playwright.async_api import Page, expect

@@ -17,13 +17,14 @@ from tests.support.pages.letters import typed
 from tests.support.pages.record import Hall, folder_for, in_order, shot
 from tests.support.town import refusal
 from tests.web.controls import go
-from tests.web.desk import TITLE, move_on
+from tests.web.desk import TITLE, choose_item, move_on
 from tests.web.shots import SIZES, flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
 
 
 async def move_amendment(hall, page, text):
+    await choose_item(page, "Raise the fee?")
     await page.get_by_role("button", name="Move an amendment").click()
     await page.fill("#motion", text)
     await shot(page, "desk-amendment")

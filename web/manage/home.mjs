@@ -141,13 +141,13 @@ function electionEntry(election, isUninvited) {
   return { ...entry, text: t(key, values), turnout: SECTIONS.counting.includes(status) ? turnout : undefined };
 }
 
-function meetingEntry({ id, title, state, opens_at: opens, began_at: began }) {
-  const time = began ?? opens;
+function meetingEntry({ id, title, state, opens_at: opens, began_at: began, resumes_at: resumes }) {
+  const time = resumes ?? began ?? opens;
   return {
     title,
     href: `#${id}`,
     text: time ? t("status.meeting", { time: moment(time) }) : t("chair.kind"),
-    task: state === "running" ? { label: t("overview.meeting.running"), isDue: false } : undefined,
+    task: state === "running" && !resumes ? { label: t("overview.meeting.running"), isDue: false } : undefined,
   };
 }
 

@@ -57,6 +57,8 @@ export class Seat extends Work {
   reader = new HallReader(api.nodes, api);
   /** @type {Schemas["MeetingView"]["agenda"]} */
   agenda = null;
+  /** Of the newest sitting. */
+  place = "";
   #unfollow = () => {};
   /** @type {string | null | undefined} */
   #key = null;
@@ -114,9 +116,10 @@ export class Seat extends Work {
   }
 
   /** @param {Schemas["MeetingView"]} meeting @param {number} readAt */
-  #take({ list, votes, opened_votes: titles, present, agenda, ...status }, readAt) {
+  #take({ list, votes, opened_votes: titles, present, agenda, sittings, ...status }, readAt) {
     const voters = /** @type {Schemas["ElectorView"][]} */ (list.voters);
     this.agenda = agenda;
+    this.place = sittings?.at(-1)?.place ?? agenda?.place ?? "";
     this.#key = voters.find(({ id }) => id === this.letter?.voter)?.key;
     [this.members, this.#readAt] = [this.own(voters), readAt];
     for (const { id } of this.members) if (!(id in this.#markedAt)) this.#mark(id, present[id] ?? null, -1);
@@ -245,6 +248,7 @@ export class Seat extends Work {
     this.known[name] = fields;
     if (name === "own") this.#hearOfOwn(fields, before);
     if (name === "agenda" && before) this.#hearOfAgenda(fields, before);
+    if (name === "meeting" && before && fields.resumes_at && fields.resumes_at !== before.resumes_at) this.#readPlace();
     if (name === "opening") this.reader.hear(fields.entry);
     if (name === "vote") this.#hearOf(fields);
     if (name === "turnout" && this.round?.hasOutdatedWarning(fields)) this.catchUp();
@@ -277,8 +281,15 @@ export class Seat extends Work {
   /** @param {Schemas["AgendaEvent"]} agenda @param {Schemas["AgendaEvent"]} before */
   #hearOfAgenda(agenda, before) {
     // Not the whole hall at once.
-    if (this.isAgendaShown || this.#showsProxyForm || this.proxies?.holdsAnswers || agenda.settings !== before.settings)
+    if (this.known.meeting?.resumes_at) this.#readPlace();
+    else if (this.isAgendaShown || this.#showsProxyForm || this.proxies?.holdsAnswers || agenda.settings !== before.settings)
       setTimeout(() => this.catchUp(), pauseMs(0));
+  }
+
+  /** The stream leaves the place out, because outsiders can follow it too. */
+  #readPlace() {
+    this.place = "";
+    setTimeout(() => this.catchUp(), pauseMs(0));
   }
 
   /** Only on a tap: a program that scans mail opens links too. @param {string} member @param {boolean} present */

@@ -2,17 +2,21 @@
 
 import { annulment } from "../lib/statements/index.mjs";
 import { textOf } from "../ui/charts/wording.mjs";
-import { notice } from "../ui/components.mjs";
+import { asWritten, notice } from "../ui/components.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 
 /** "planned", "running", "adjourned" or "ended". @param {any} meeting Its status. */
 export const phaseOf = (meeting) => (meeting?.adjourned_at ? "adjourned" : meeting?.state);
 
-/** Nothing while it runs. @param {any} meeting Its status. */
-export function stateNotice(meeting) {
+/** Nothing while it runs. @param {any} meeting Its status. @param {string | null} [place] Of its next sitting. */
+export function stateNotice(meeting, place) {
   const [state, opens] = [phaseOf(meeting), meeting?.opens_at];
   if (!meeting || state === "running") return nothing;
+  if (meeting.resumes_at) {
+    const date = t("meeting.resumes", { time: moment(meeting.resumes_at, meeting) });
+    return notice({ title: t("meeting.adjourned"), text: [date, place ? html`<br />${asWritten(place)}` : nothing] });
+  }
   const beforehand = html`${opens ? html`${moment(opens, meeting)}<br />` : nothing}${t("meeting.planned.text")}`;
   return notice({ title: t(`meeting.${state}`), text: state === "planned" ? beforehand : "" });
 }

@@ -37,7 +37,7 @@ export function seatView(seat) {
   const vote = html`${debate} ${lost} ${round ? lastVote(round) : nothing}`;
   return html`
     <h1><bdi>${known.meeting.title}</bdi></h1>
-    ${offline} ${phaseOf(known.meeting) === "running" ? unsigned : stateNotice(known.meeting)} ${seat.problems()}
+    ${offline} ${phaseOf(known.meeting) === "running" ? unsigned : stateNotice(known.meeting, seat.place)} ${seat.problems()}
     ${isHere ? html`${vote} ${wait}` : nothing} ${presence} ${isHere ? nothing : vote}
     ${known.meeting.state === "ended" ? nothing : seat.members.map((one) => seat.proxies?.view(one, { inMeeting: true }))}
     ${agenda(seat)} ${earlier(seat)}
@@ -95,7 +95,8 @@ function sameForAll(round) {
 
 /** It is read when it is unfolded, so it is offered even while the page knows of no item. @param {Seat} seat */
 function agenda(seat) {
-  const { place = "", items = [] } = seat.agenda ?? {};
+  const { place } = seat;
+  const { items = [] } = seat.agenda ?? {};
   const onToggle = ({ target }) => {
     seat.isAgendaShown = target.open;
     if (target.open) seat.catchUp();

@@ -14,6 +14,7 @@ import { fromField, isSkipped, toField } from "../parts/clock.mjs";
 import { Form } from "../parts/form.mjs";
 import { Stopped } from "../parts/prompt.mjs";
 import { address } from "../parts/route.mjs";
+import { isFirstQuorumFixed } from "./sittings.mjs";
 import { moveToMeeting, typedAtStart } from "./to-meeting.mjs";
 
 const DETAILS = ["place", "chair", "minute_taker"];
@@ -79,13 +80,13 @@ export class Screen {
       <h1>${t(desk.meeting ? "stage.meeting" : "chair.new")}</h1>
       ${this.#typed ? html`<p class="lead">${t("simple.meeting.kept")}</p>` : nothing}
       ${desk.meeting && form.isResumed ? notice({ kind: "warn", text: t("chair.unsaved") }) : nothing}
+      ${desk.meeting?.sitting > 1 || desk.meeting?.adjourned_at ? notice({ text: t("sitting.first") }) : nothing}
       ${form.view(content, (values, element) => this.#next(values, element.opens_at))}
     </div>`;
   }
 
-  /** The minutes have the quorum once a vote was opened. */
   get #isQuorumFixed() {
-    return this.desk.meeting?.votes.some(({ eid }) => eid);
+    return this.desk.meeting && isFirstQuorumFixed(this.desk.meeting);
   }
 
   #quorum() {

@@ -16,6 +16,7 @@ import { awaitsNames } from "../parts/names.mjs";
 import { wholeRoll } from "../parts/roll-pages.mjs";
 import { MemberList, nameOf } from "../roll/member-list.mjs";
 import { byHolder, nameIn, readProxies } from "../roll/proxy-list.mjs";
+import { newestSitting } from "./sittings.mjs";
 import { VoteQuorum } from "./vote-quorum.mjs";
 
 /**
@@ -163,7 +164,7 @@ export class Exclusions extends Component {
       ${this.#holdersWarning(vote, ticked)} ${this.#namedHolderWarning(ticked)}
       ${this.#hasOpenedAmendment(vote) ? notice({ kind: "warn", text: t("agenda.exclude.late") }) : nothing}
       ${form.field("reason", { label: t("agenda.exclude.why"), hint: t("agenda.exclude.why.hint"), maxlength: 1000 })}
-      ${desk.meeting?.quorum ? html`<p>${t("agenda.exclude.quorum")}</p>` : nothing}
+      ${desk.meeting && newestSitting(desk.meeting).quorum ? html`<p>${t("agenda.exclude.quorum")}</p>` : nothing}
       ${button(t("agenda.exclude.save"), { kind: "main", type: "submit" })}`;
     const exclude = form.view(content, ({ reason }) => {
       if (!chosen.length) return form.refuse("members", t("agenda.exclude.tick"));

@@ -63,6 +63,11 @@ export class Members {
   /** @param {{id: string}} member */
   #isPresent = ({ id }) => Boolean(this.#came.get(id)?.present);
 
+  /** @param {string | null} time */
+  hasAnybodyStayedSince(time) {
+    return [...this.#came.values()].some(({ present, since }) => present && !isLater(since, time));
+  }
+
   view() {
     const { desk, list } = this;
     if (awaitsNames(desk)) return openFirst(desk, this.controls.refresh);

@@ -14,7 +14,7 @@ import { outcomeOf } from "./item-state.mjs";
 export const largeFigure = (number) => html`<span class="large-figure">${number.toLocaleString(locale())}</span>`;
 
 /** @param {import("#api").Schemas["MeetingView"]} meeting */
-export function presenceView({ presence, quorum_by: by }) {
+export function presenceView({ presence, quorum_by: by, quorum: firstQuorum, adjourned_at: adjournedAt }) {
   const { present, members, present_weight: weight, members_weight: whole, has_quorum: hasQuorum } = presence;
   const isWeighted = whole !== members || weight !== present;
   const quorum = t(`chair.quorum.${hasQuorum ? "reached" : "missed"}.${by}`, {
@@ -22,13 +22,14 @@ export function presenceView({ presence, quorum_by: by }) {
     weight,
     whole,
   });
-  const isInQuorum = hasQuorum !== null && by === "weight";
+  const isInQuorum = hasQuorum !== null && !adjournedAt && by === "weight";
   const tag = html`<p class="tag ${hasQuorum ? "good" : "warn"}">${icon(hasQuorum ? "check" : "warning")}${quorum}</p>`;
+  const anyNumber = firstQuorum ? html`<p>${t("sitting.quorum.present")}</p>` : nothing;
   return html`<div class="presence" role="status">
     <p>${parts("chair.presence", { present: largeFigure(present), members })}</p>
     ${presence.represented ? html`<p>${t("chair.presence.represented", { represented: presence.represented })}</p>` : nothing}
     ${isWeighted && !isInQuorum ? html`<p>${t("chair.presence.weight", { weight, whole })}</p>` : nothing}
-    ${hasQuorum === null ? nothing : tag}
+    ${adjournedAt ? nothing : hasQuorum === null ? anyNumber : tag}
   </div>`;
 }
 

@@ -207,14 +207,14 @@ export class Screen extends Component {
     // The slip must stand before all that the printer leaves out.
     return html`${this.focus.waiting.slip}<div class="room">
       <section class="room-vote" aria-label=${t("chair.vote")}>
-        ${offline} ${this.#lostFile()} ${this.#middle()} ${this.notes.viewOne(business.focus)}
+        ${offline} ${this.#lostFile()} ${this.#middle()} ${this.focus.adjournment.dialogs()} ${this.notes.viewOne(business.focus)}
       </section>
       <section class="room-agenda" aria-label=${t("stage.agenda")}>
         ${runningOrder(business, steps.goTo)}
         <div class="room-actions">${mayAdd ? [this.floor.view(this.classes.decimals), ending] : nothing} ${this.#menu(mayAdd)}</div>
       </section>
       <section class="room-side" aria-label=${t("chair.who")}>
-        <h2>${t("chair.who")}</h2>${presenceView(desk.meeting)}
+        <h2>${t("chair.who")}</h2>${presenceView(desk.meeting)} ${this.#editor ? nothing : this.focus.adjournment.remedies()}
         <div class="room-people" tabindex="0" role="group" aria-label=${t("chair.show.all")}>${this.members.view()}</div>
         ${roomSees(business, Boolean(this.#vote?.show_of_hands))} ${this.#projector("button")}
       </section>

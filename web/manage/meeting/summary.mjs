@@ -6,7 +6,6 @@ import { asWritten, button } from "../../ui/components.mjs";
 import { menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { amount } from "../../ui/rules.mjs";
 import { deletingItem } from "../draft/deleting.mjs";
 import { readersRow, readReaders } from "../draft/readers.mjs";
 import { documentsRow, secrecyRow, summaryRows, votersRow } from "../draft/summary-rows.mjs";
@@ -22,6 +21,7 @@ import { itemsOf } from "./items.mjs";
 import { Obstacles } from "./obstacles.mjs";
 import { proxiesRow } from "./proxies-row.mjs";
 import { reuseButton, reuseItem } from "./reuse-button.mjs";
+import { comingSitting, isFirstQuorumFixed, newestSitting, quorumText } from "./sittings.mjs";
 import { unfinishedCopyNotes } from "./unfinished-copies.mjs";
 import { seatsAndMethod } from "./votes.mjs";
 
@@ -73,7 +73,7 @@ export class Screen extends Component {
   }
 
   get #invitations() {
-    return this.mail.count({ kind: "invitation" });
+    return this.mail.count({ kind: ["invitation", "meeting"] });
   }
 
   #has(screen = "") {
@@ -115,7 +115,7 @@ export class Screen extends Component {
     const readers = { ...readersRow({ ...desk.draft, contests }), screen: "meeting" };
     rows.push(this.#dateRow(), this.#quorumRow(), this.#secrecyRow(), readers, documentsRow(desk));
     if (this.#canMail) {
-      const text = this.#invitations ? this.mail.outcome("invitation") : t("chair.invited.not");
+      const text = this.#invitations ? this.mail.outcome(this.mail.count({ kind: "meeting" }) ? "meeting" : "invitation") : t("chair.invited.not");
       rows.push({ screen: "invite", label: t("stage.invite"), text, action: t("chair.view") });
     }
     if (this.#has("letters") && !this.#hasOnlyLetters) rows.push(letters);
@@ -145,19 +145,19 @@ export class Screen extends Component {
   }
 
   #dateRow() {
-    const { opens_at: begins, agenda } = this.#meeting;
+    const { number, opens_at: begins, place } = newestSitting(this.#meeting);
     const text = html`${begins ? moment(begins, this.desk.election) : t("chair.when.open")}
-      ${agenda?.place ? html`<div>${asWritten(agenda.place)}</div>` : nothing}`;
-    return { screen: "meeting", label: t("chair.when"), text };
+      ${place ? html`<div>${asWritten(place)}</div>` : nothing}`;
+    const screen = number === 1 ? "meeting" : comingSitting(this.#meeting) ? "room" : "";
+    return { screen, label: t("chair.when"), text };
   }
 
-  /** It is fixed once a vote was opened. */
   #quorumRow() {
-    const { quorum, quorum_by: by, votes } = this.#meeting;
-    const text = quorum ? t(`chair.quorum.needs.${by}`, { needs: amount(quorum) }) : t("chair.quorum.none");
+    const { quorum } = newestSitting(this.#meeting);
+    const text = quorumText(this.#meeting);
     const binding =
       quorum && this.desk.draft.needs_quorum ? html`<div class="small soft">${t("needs_quorum")}</div>` : nothing;
-    return { screen: votes.some(({ eid }) => eid) ? "" : "meeting", label: t("part.quorum"), text: [text, binding] };
+    return { screen: isFirstQuorumFixed(this.#meeting) ? "" : "meeting", label: t("part.quorum"), text: [text, binding] };
   }
 
   /** Each vote may be named or secret, whatever the meeting's votes usually are. */
@@ -167,8 +167,9 @@ export class Screen extends Component {
     const others = this.#meeting.votes.filter((vote) => vote.status !== "cancelled" && vote.named !== election.named);
     const titles = others.map(({ title }) => title).join(" · ");
     const exceptions = html`<div class="small soft">${t(election.named ? "chair.except.secret" : "chair.except.named", { titles })}</div>`;
+    const causes = html`<div class="secrecy-causes">${this.classes.secrecy()}</div>`;
     const usual = election.named ? t("summary.named") : row.text;
-    return { ...row, text: [usual, titles ? exceptions : nothing, this.classes.secrecy()] };
+    return { ...row, text: [usual, titles ? exceptions : nothing, causes] };
   }
 
   /** What most meetings do without. @param {Row[]} rows */

@@ -80,8 +80,8 @@ function wayBack(desk) {
 }
 
 /** @param {Schemas["MeetingView"]} meeting @param {Schemas["ElectionView"]} list @returns {Status} */
-function meetingStatus({ state, began_at: began, opens_at: opens }, list) {
-  const time = began ?? opens;
+function meetingStatus({ state, began_at: began, opens_at: opens, resumes_at: resumes }, list) {
+  const time = resumes ?? began ?? opens;
   const text = time ? t("status.meeting", { time: moment(time, list) }) : "";
   return { tag: t(`chair.state.${state}`), isGood: state === "ended", text };
 }

@@ -11,6 +11,7 @@ import { wholeRoll } from "./roll-pages.mjs";
 
 const KINDS = [
   "invitation",
+  "meeting",
   "reminder",
   "dates",
   "notice",
@@ -23,7 +24,7 @@ const KINDS = [
   "resumption",
 ];
 /** The kinds that go out again with each order. */
-const REPEATED = ["reminder", "dates", "notice", "decision", "conclusion", "resumption"];
+const REPEATED = ["meeting", "reminder", "dates", "notice", "decision", "conclusion", "resumption"];
 /** The kinds that do not go to the whole roll, so that nobody is missed. */
 const UNASKED = ["issued", "release"];
 const STATES = ["sent", "queued", "sending", "deferred", "bounced", "unknown"];

@@ -28,9 +28,9 @@ export function wallView(wall) {
       <h1>${logo()}<span>${branding.name ? html`<span class="organisation">${asWritten(branding.name)}</span> ` : nothing}<bdi>${meeting.title}</bdi></span></h1>
       <div id="stage" tabindex="0" role="region" aria-label=${t("meeting.title")}>
         ${stateNotice(meeting)} ${hasVote ? [backgroundView(vote), stage(wall)] : nothing} ${debate ? debateView(debate) : nothing}
-        ${hasVote || debate || meeting.state === "ended" ? nothing : html`<p class="invited">${t("meeting.once")}</p>`}
+        ${hasVote || debate || meeting.resumes_at || meeting.state === "ended" ? nothing : html`<p class="invited">${t("meeting.once")}</p>`}
       </div>
-      <div class="door">${meeting.state === "ended" ? nothing : joining(wall)} ${presence ? quorum(presence) : nothing}</div>
+      <div class="door">${meeting.state === "ended" ? nothing : joining(wall)} ${presence && !meeting.adjourned_at ? quorum(presence) : nothing}</div>
       <div class="foot">${wall.isLive ? (hasVote && foot(wall)) || nothing : html`<p class="lost" role="alert">${t("meeting.offline")}</p>`}</div>
     </div>`;
 }

@@ -33,6 +33,7 @@ function factsView(vote, question) {
     seatsAndMethod(question),
     ...winningSentences(question, true, true),
     quorumSentence(question.rules ?? {}),
+    vote.procedural ? t("sitting.procedural") : "",
     ...seatSentences(question, true),
   ];
   return html`<dl class="now-facts">

@@ -2,7 +2,7 @@
 // The card before the end of a meeting: what is still open, and what would become of it.
 
 import { asWritten, button, notice } from "../../../ui/components.mjs";
-import { icon } from "../../../ui/controls.mjs";
+import { icon, linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { proxyWarning } from "./proxy-warnings.mjs";
@@ -21,9 +21,9 @@ function line(steps, id, state, fate) {
   </li>`;
 }
 
-/** @param {Steps} steps @returns {import("./card.mjs").Card} */
-export function endingCard(steps) {
-  const { business, controls, desk } = steps;
+/** @param {Steps} steps @param {import("./adjournment.mjs").Adjournment} adjournment @returns {import("./card.mjs").Card} */
+export function endingCard(steps, adjournment) {
+  const { business, desk } = steps;
   const { subjects, meeting } = business;
   const kinds = subjects.map((id) => business.entriesOf(id)[0].kind);
   const entries = subjects.map((id, number) =>
@@ -33,10 +33,10 @@ export function endingCard(steps) {
     line(steps, vote, t("desk.left.vacant", { count: seats }), t("desk.fate.vacant")),
   );
   const electsWithoutQuorum = kinds.includes("declare") && meeting.presence.has_quorum === false;
-  const adjourn = controls.confirmed("chair.adjourn", t("chair.adjourn.text"), steps.post("adjourn"));
+  const mayMove = !(desk.isObserver || business.runningVote || meeting.adjourned_at) && meeting.presence.has_quorum !== false;
   const isDone = !subjects.length;
   const onward = isDone ? nothing : steps.onward("");
-  const first = meeting.adjourned_at ? steps.resume() : onward;
+  const first = meeting.adjourned_at ? adjournment.resume() : onward;
   return {
     labels: [t(meeting.adjourned_at ? "meeting.adjourned" : "desk.ending.before")],
     title: t(isDone ? "desk.ending.done" : "desk.ending.open", { count: business.openCount }),
@@ -46,13 +46,14 @@ export function endingCard(steps) {
       steps.runningNotice(),
       electsWithoutQuorum ? notice({ kind: "warn", text: t("chair.end.inquorate") }) : nothing,
     ],
+    tools: mayMove ? linkButton(t("sitting.move"), adjournment.move) : nothing,
     buttons:
       desk.isObserver || business.runningVote
         ? first
         : [
             first,
             steps.end(isDone && !meeting.adjourned_at ? "main" : "plain"),
-            meeting.adjourned_at ? nothing : adjourn,
+            meeting.adjourned_at ? nothing : adjournment.buttons(),
           ],
   };
 }

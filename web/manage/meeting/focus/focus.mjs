@@ -4,7 +4,7 @@
 import { api } from "../../../ui/api.mjs";
 import { ask, notice } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
-import { moment, t } from "../../../ui/i18n.mjs";
+import { t } from "../../../ui/i18n.mjs";
 import { keyed } from "../../../ui/keyed.mjs";
 import { fullText } from "../../../ui/motion.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
@@ -17,6 +17,7 @@ import { awaitsHands } from "../business.mjs";
 import { Hands } from "../hands.mjs";
 import { numberOfItem } from "../item-state.mjs";
 import { hasCandidates, held, isAboutMotions, isAmendable, waiting } from "../votes.mjs";
+import { Adjournment } from "./adjournment.mjs";
 import { cardView } from "./card.mjs";
 import { endingCard } from "./ending.mjs";
 import { FloorNomination } from "./floor-nomination.mjs";
@@ -51,6 +52,7 @@ export class Focus {
     this.hands = new Hands(controls);
     this.annulling = new Annulling(controls, (repeat) => business.choose(repeat));
     this.rulings = new Rulings(desk, () => business.loadResults(true).then(controls.refresh));
+    this.adjournment = new Adjournment(steps, members);
     this.nomination = new FloorNomination(steps);
     this.waiting = new WaitingVote(this);
     this.open = new OpenVote(this);
@@ -86,8 +88,9 @@ export class Focus {
   view() {
     const { business } = this.steps;
     const item = business.item(business.focus);
-    if (!item) return keyed(business.focus, cardView(endingCard(this.steps)));
-    if (business.meeting.adjourned_at) return cardView(this.#recess(business.meeting.adjourned_at));
+    const { adjourned_at: adjournedAt } = business.meeting;
+    if (adjournedAt && (item || !business.openCount)) return keyed("recess", cardView(this.adjournment.card(adjournedAt)));
+    if (!item) return keyed(business.focus, cardView(endingCard(this.steps, this.adjournment)));
     return keyed(item.id, cardView({ title: item.title, labels: this.#labels(item), ...this.#content(item) }));
   }
 
@@ -210,15 +213,5 @@ export class Focus {
     const { business } = this.steps;
     const amendments = waiting(business.meeting).filter(({ id }) => business.item(id)?.amends === vote.id);
     return [...amendments.flatMap((amendment) => this.#withAmendments(amendment)), vote];
-  }
-
-  /** @param {string} since @returns {Card} */
-  #recess(since) {
-    return {
-      labels: [],
-      title: t("meeting.adjourned"),
-      body: html`<p>${t("chair.adjourned", { time: moment(since) })}</p>`,
-      buttons: this.steps.resume(),
-    };
   }
 }

@@ -10,6 +10,7 @@ import { readSecrecy, secrecyLine } from "../../parts/secrecy.mjs";
 import { hasQuorumRule, Quorums } from "../../roll/quorum.mjs";
 import { Closing } from "../closing.mjs";
 import { largeFigure } from "../room-side.mjs";
+import { newestSitting } from "../sittings.mjs";
 import { UnfinishedBallots } from "../unfinished-ballots.mjs";
 import { VoteQuorum } from "../vote-quorum.mjs";
 import { ballotView } from "./ballot-facts.mjs";
@@ -47,7 +48,7 @@ export class OpenVote {
     const isWatched = vote?.status === "open" && hasQuorumRule(vote);
     const quorums = isWatched ? new Quorums({ election: vote, path: `/api/elections/${vote.id}` }) : null;
     const { meeting, runningVote } = this.focus.steps.business;
-    await Promise.all([quorums?.load(), this.meetingQuorum.load(meeting.quorum ? runningVote?.id : undefined)]);
+    await Promise.all([quorums?.load(), this.meetingQuorum.load(newestSitting(meeting).quorum ? runningVote?.id : undefined)]);
     this.quorums = quorums;
     const isComplete = vote && hasEverybodyVoted(vote);
     this.#exposed = isComplete && !this.focus.desk.isObserver ? await readSecrecy(vote, { after: "close" }) : [];

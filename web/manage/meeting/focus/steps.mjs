@@ -95,9 +95,12 @@ export class Steps {
       throw new Stopped(t("desk.changed"));
   }
 
-  resume() {
-    return this.controls.button(t("chair.resume"), this.post("resume"), "main");
-  }
+  /** Adjourns, and leaves the desk at the business with which the meeting will resume. Throws Refused, NoAnswer. */
+  adjourn = async () => {
+    const { business } = this;
+    await this.post("adjourn")();
+    business.choose(business.meeting.agenda?.debated ?? business.subjects[0] ?? ENDING);
+  };
 
   /** @param {string} name As in the meeting's routes. */
   post = (name) => () => api.post(`${this.desk.meetingPath}/${name}`, {});

@@ -131,7 +131,7 @@ export class WaitingVote {
     const obstacles = obstaclesIn(entries).filter(({ refusal }) => !SAID_OTHERWISE.includes(refusal));
     return html`${obstacles.map((obstacle) => this.obstacles.notice(obstacle, vote))}
       ${this.#round ? roundChangeNotices(this.#round) : nothing}
-      ${present ? nothing : notice({ text: t("chair.nobody") })} ${this.exclusions.quorum.view(vote.id)}
+      ${present ? nothing : notice({ text: t("chair.nobody") })} ${vote.procedural ? nothing : this.exclusions.quorum.view(vote.id)}
       ${openOfficeNotices(steps, entries)} ${orderNotices(steps, entries)} ${lotNotice(entries)}
       ${vote.first_round || !hasCandidates(vote) ? nothing : this.#review?.warnings(vote, steps.controls.refresh)}
       ${this.#keys(vote)} ${this.exclusions.notices(vote)} ${this.focus.members.warnings()}
