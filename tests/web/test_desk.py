@@ -179,7 +179,7 @@ async def test_no_warnings_push_a_motion_or_its_majority_out_of_sight(pages: Pag
     ids = {line["name"]: line["id"] for line in (await Vote(committee, meeting).get("/roll"))["voters"]}
     login = signed_in(pages.town.organiser_account)
     async with pages.at(f"/manage/#{meeting}/summary", script=login, viewport=LAPTOP) as page:
-        await says(page, "Every ballot shows its voter’s number of votes.", "counting by heads protects them")
+        await says(page, "Every ballot shows", "counting by heads protects them")
         await look(page, "secrecy-prepared")
     await committee.begin(meeting)
     for name in owners[:5]:

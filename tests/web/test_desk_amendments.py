@@ -64,7 +64,7 @@ async def test_a_nomination_from_the_floor_takes_one_name(town, console):
     async with console.at(f"{meeting}/room") as sue:
         page = sue.page
         await press(page, "Add a candidate")
-        await page.get_by_label("The candidate’s name").fill("Bo")
+        await page.get_by_label("Name of the candidate").fill("Bo")
         await press(page, "Add the name")
         await expect(page.locator("dialog[open] [role=alert]")).to_contain_text("Bo")
         await page.get_by_label("For which office?").select_option(label="Clerk")

@@ -130,9 +130,6 @@ async def test_a_letter_has_the_telephone_number_and_the_wording_of_each_motion(
 @pytest.mark.skipif(PROGRAM is None, reason=MISSING)
 async def test_the_invitation_to_a_meeting_has_its_place_and_its_whole_agenda(tmp_path):
     notice = Notice.of(MEETING)
-    code = f"""import {{ noticeOf }} from "./web/letters/notice.mjs";
-        console.log(JSON.stringify(noticeOf({json.dumps(MEETING)})));"""
-    assert node.evaluate(code) == [notice._asdict()]
     assert notice.items[2].endswith("Ada, Bo\nTreasurer\nYan")
     letters = batch(letter(), letter(), letter("replacement"), meeting="m")._replace(notice=notice)
     async with browser() as chromium, device(chromium, "desktop") as page:

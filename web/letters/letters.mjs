@@ -6,7 +6,7 @@ import { isNamed } from "../lib/scheme/name.mjs";
 import { askWords } from "../ui/i18n.mjs";
 import { qrCode } from "../ui/qr.mjs";
 import { html, nothing, render } from "../ui/vendor/lit-html.js";
-import { motionsOf } from "./notice.mjs";
+import { motionsOf, numberedItems, quorumKey } from "./notice.mjs";
 
 /**
  * @typedef {{number: string, name: string, email?: string, postal: string, code: string, link: string, kind?: Kind}} Letter
@@ -65,17 +65,19 @@ export async function makeLetters(container, batch, progress = () => {}) {
  * @param {Record<string, string>} words @param {Batch} batch
  */
 function enclosureOf(words, { election, notice }) {
-  const items = election.meeting ? (notice?.items ?? []) : motionsOf(election);
+  const items = election.meeting
+    ? numberedItems(notice ?? { items: [] })
+    : motionsOf(election).map((wording) => ({ number: "", wording }));
   if (!items.length) return null;
   const sheet = Object.assign(document.createElement("section"), { className: "agenda-sheet" });
-  const item = (text) => {
+  const item = ({ number, wording: text }) => {
     const [title, ...wording] = text.split("\n");
-    return html`<li><strong><bdi>${title}</bdi></strong><p dir="auto">${wording.join("\n")}</p></li>`;
+    return html`<li><strong>${number} <bdi>${title}</bdi></strong><p dir="auto">${wording.join("\n")}</p></li>`;
   };
   const proxies = election.proxies ? html`<p>${words["letter.meeting.proxies"]}</p>` : nothing;
   // A ballot may have other questions between its motions, so these get no numbers.
   const list = election.meeting
-    ? html`${proxies}<p>${words["letter.meeting.agenda"]}</p><ol>${items.map(item)}</ol>`
+    ? html`${proxies}<p>${words[notice.was_adjourned ? "letter.meeting.open_business" : "letter.meeting.agenda"]}</p><ol>${items.map(item)}</ol>`
     : html`<p>${words["letter.wording"]}</p><ul>${items.map(item)}</ul>`;
   render(html`<h2><bdi>${election.title}</bdi></h2>${list}`, sheet);
   return sheet;
@@ -89,7 +91,9 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
       .split(/\{(\w+)\}/)
       .map((part, at) => (at % 2 ? html`<bdi>${values[part]}</bdi>` : part));
   const strong = (text) => html`<strong>${text}</strong>`;
-  const { title, contact, opens_at: opensAt, closes_at: closesAt } = election;
+  const { title, contact, closes_at: closesAt } = election;
+  const opensAt = notice?.sitting > 1 ? notice.opens_at : election.opens_at;
+  const quorum = notice ? quorumKey(notice) : "";
   const organisation = election.organised_by || (branding?.name ?? "");
   const logo = branding?.logo ? html`<img src=${branding.logo} alt="" />` : nothing;
   const opens = opensAt && election.status !== "open" ? moment(opensAt, election) : "";
@@ -97,12 +101,15 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
   const isUndated = closesAt && Date.parse(closesAt) <= Date.parse(nominateUntil); // That deadline must still move.
   const isNamedVote = isNamed(election) && !election.meeting;
   const isLong =
-    isNamedVote || `${title}${organisation}${contact}${phone}${notice?.place ?? ""}${notice?.chair ?? ""}`.length > 240;
+    isNamedVote ||
+    quorum ||
+    `${title}${organisation}${contact}${phone}${notice?.place ?? ""}${notice?.chair ?? ""}`.length > 240;
   const today = new Date().toLocaleDateString(LOCALES[election.language] ?? election.language, {
     dateStyle: "long",
     numberingSystem: "latn",
   });
   const details = ["place", "chair"].map((name) => (notice?.[name] ? html`${say(name, notice)}<br />` : nothing));
+  if (quorum) details.push(say(quorum, { count: notice.needed?.toLocaleString(election.language) }));
   const groups = fingerprint.match(/.{4}/g).join(" ");
   return ({ number, name, postal, code, link, kind = usual }) => html`
     <header class=${isLong ? "small" : ""}><bdi>${organisation}</bdi>${logo}</header>

@@ -1,22 +1,13 @@
 // @ts-check
 // What letters say of a meeting, and of an election's motions.
-// `voting/meetings/notice.py` does the same for a meeting's emails and the command.
 
 import { traitsOf } from "../lib/counting/traits.mjs";
 
 /**
  * @import { Schemas } from "#api"
- * @typedef {{place: string, chair: string, items: string[]}} Notice Each item has its title, and below it its wording.
+ * @typedef {Partial<Omit<Schemas["MeetingNotice"], "items">> & {items: (Schemas["NoticeItem"] | string)[]}} Notice
+ *   An item that is only its wording is numbered by its place.
  */
-
-/** Names the candidates in one line, or in one for each list. @param {Schemas["Question"]} question @returns {string[]} */
-function candidateLines({ method, options, rules }) {
-  const { isMotion, hasLists } = traitsOf(method);
-  if (isMotion) return [];
-  if (!hasLists) return [options.filter((_, at) => at !== rules?.none_of_these).join(", ")];
-  const lists = /** @type {import("../lib/counting/list-rules.mjs").CandidateList[]} */ (rules?.lists ?? []);
-  return lists.map(({ name, candidates }) => `${name}: ${candidates.join(", ")}`);
-}
 
 /**
  * Returns each motion with its wording below it, or nothing if the title says it all.
@@ -29,17 +20,16 @@ export function motionsOf({ title, questions = [] }) {
   return motions.every((motion) => motion === title) ? [] : motions;
 }
 
-/** @param {Schemas["MeetingView"]} meeting @returns {Notice} */
-export function noticeOf({ agenda, votes }) {
-  const items = (agenda?.items ?? []).map(({ id, title, text }) => {
-    const { questions = [], unopposed = [] } = votes.find((vote) => vote.id === id) ?? {};
-    const wording = questions.flatMap((question) => [
-      question.text === title ? "" : question.text,
-      question.full_text,
-      ...candidateLines(question),
-    ]);
-    const offices = unopposed.flatMap(({ position, names }) => [position === title ? "" : position, names.join(", ")]);
-    return [title, text, ...wording, ...offices].filter(Boolean).join("\n");
+/** Returns a meeting's items, each with its number before its title. @param {Notice} notice */
+export function numberedItems({ items }) {
+  return items.map((item, place) => {
+    const { number, wording } = typeof item === "string" ? { number: String(place + 1), wording: item } : item;
+    return { number: number.includes(".") ? number : `${number}.`, wording };
   });
-  return { place: agenda?.place ?? "", chair: agenda?.chair ?? "", items };
+}
+
+/** Returns the message that states the quorum of a later sitting, or "" for the first. @param {Notice} notice */
+export function quorumKey({ sitting = 1, needed, quorum_by: unit }) {
+  if (sitting === 1) return "";
+  return needed ? `quorum.${unit}` : "quorum.present";
 }

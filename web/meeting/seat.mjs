@@ -282,7 +282,12 @@ export class Seat extends Work {
   #hearOfAgenda(agenda, before) {
     // Not the whole hall at once.
     if (this.known.meeting?.resumes_at) this.#readPlace();
-    else if (this.isAgendaShown || this.#showsProxyForm || this.proxies?.holdsAnswers || agenda.settings !== before.settings)
+    else if (
+      this.isAgendaShown ||
+      this.#showsProxyForm ||
+      this.proxies?.holdsAnswers ||
+      agenda.settings !== before.settings
+    )
       setTimeout(() => this.catchUp(), pauseMs(0));
   }
 

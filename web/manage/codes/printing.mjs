@@ -2,7 +2,6 @@
 
 import { makeLetters } from "../../letters/letters.mjs";
 import { mergeSheet } from "../../letters/merge.mjs";
-import { noticeOf } from "../../letters/notice.mjs";
 import { hex } from "../../lib/format/bytes.mjs";
 import { api } from "../../ui/api.mjs";
 import { branding } from "../../ui/branding.mjs";
@@ -21,7 +20,7 @@ async function batchOf(desk, holders) {
   const { election, meeting, isObserver } = desk;
   const { madeBy, linkFor } = await linkMaker(desk);
   const letter = ({ member, code = "" }) => ({ ...member, code, link: linkFor(code) });
-  const notice = meeting && noticeOf(meeting);
+  const notice = meeting && (await api.get(`/api/meetings/${meeting.id}/notice`));
   // A few letters for latecomers do not change the numbers that the other members have.
   if (meeting?.state === "planned" && !isObserver && 2 * holders.length > election.roll_size)
     await api.put(`/api/meetings/${meeting.id}/agenda/printed`);

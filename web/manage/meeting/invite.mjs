@@ -57,7 +57,9 @@ export class Screen extends Component {
   #newcomers() {
     const label = t("chair.invite.new");
     const isOffered = this.mail.count({ kind: "invitation" }) > 0;
-    return isOffered ? linkButton(label, () => this.#confirm("invitation", label, t("chair.invite.new.text"))) : nothing;
+    return isOffered
+      ? linkButton(label, () => this.#confirm("invitation", label, t("chair.invite.new.text")))
+      : nothing;
   }
 
   #letters() {

@@ -29,7 +29,9 @@ const numberToCall = (meeting) => comingSitting(meeting)?.number ?? newestSittin
 function isCalled(meeting, number, { quorum, opens_at: opens }) {
   const sitting = newestSitting(meeting);
   const key = (/** @type {Details["quorum"]} */ value) => String(value).replace(">=", "");
-  return sitting.number === number && key(sitting.quorum) === key(quorum) && toField(sitting.opens_at) === toField(opens);
+  return (
+    sitting.number === number && key(sitting.quorum) === key(quorum) && toField(sitting.opens_at) === toField(opens)
+  );
 }
 
 export class SittingForm {
@@ -101,7 +103,8 @@ export class SittingForm {
   #dateAndPlace() {
     const { form } = this;
     // Half a date has no value, and drawing that would empty the field.
-    const onInput = (/** @type {string} */ date) => document.querySelector("#next-sitting-date:valid") && form.set({ date });
+    const onInput = (/** @type {string} */ date) =>
+      document.querySelector("#next-sitting-date:valid") && form.set({ date });
     return [
       form.field("date", { label: t("sitting.date"), hint: t("sitting.date.hint"), type: "datetime-local", onInput }),
       form.field("place", { label: t("agenda.place"), maxlength: 200 }),

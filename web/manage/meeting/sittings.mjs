@@ -22,7 +22,8 @@ export function comingSitting(meeting) {
 }
 
 /** The minutes have it once a vote was opened, or another sitting was called. @param {Meeting} meeting */
-export const isFirstQuorumFixed = (meeting) => meeting.votes.some(({ eid }) => eid) || newestSitting(meeting).number > 1;
+export const isFirstQuorumFixed = (meeting) =>
+  meeting.votes.some(({ eid }) => eid) || newestSitting(meeting).number > 1;
 
 /** Words the quorum in force. @param {Meeting} meeting */
 export function quorumText(meeting) {

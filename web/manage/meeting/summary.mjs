@@ -115,7 +115,9 @@ export class Screen extends Component {
     const readers = { ...readersRow({ ...desk.draft, contests }), screen: "meeting" };
     rows.push(this.#dateRow(), this.#quorumRow(), this.#secrecyRow(), readers, documentsRow(desk));
     if (this.#canMail) {
-      const text = this.#invitations ? this.mail.outcome(this.mail.count({ kind: "meeting" }) ? "meeting" : "invitation") : t("chair.invited.not");
+      const text = this.#invitations
+        ? this.mail.outcome(this.mail.count({ kind: "meeting" }) ? "meeting" : "invitation")
+        : t("chair.invited.not");
       rows.push({ screen: "invite", label: t("stage.invite"), text, action: t("chair.view") });
     }
     if (this.#has("letters") && !this.#hasOnlyLetters) rows.push(letters);
@@ -157,7 +159,11 @@ export class Screen extends Component {
     const text = quorumText(this.#meeting);
     const binding =
       quorum && this.desk.draft.needs_quorum ? html`<div class="small soft">${t("needs_quorum")}</div>` : nothing;
-    return { screen: isFirstQuorumFixed(this.#meeting) ? "" : "meeting", label: t("part.quorum"), text: [text, binding] };
+    return {
+      screen: isFirstQuorumFixed(this.#meeting) ? "" : "meeting",
+      label: t("part.quorum"),
+      text: [text, binding],
+    };
   }
 
   /** Each vote may be named or secret, whatever the meeting's votes usually are. */

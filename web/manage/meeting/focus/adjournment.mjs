@@ -115,11 +115,16 @@ export class Adjournment {
     const screen = sitting && ["invite", "letters"].find((name) => meetingScreens(desk).includes(name));
     const isImminent = Date.parse(sitting?.opens_at ?? "") - Date.now() < IMMINENT_MS;
     const mustTell = screen && !isImminent && !isAnnounced(business.meeting);
-    const tell = screen ? button(t("sitting.tell"), { kind: mustTell ? "main" : "plain", onClick: () => desk.go(screen) }) : nothing;
+    const tell = screen
+      ? button(t("sitting.tell"), { kind: mustTell ? "main" : "plain", onClick: () => desk.go(screen) })
+      : nothing;
     return {
       ...card,
       tools: linkButton(t(sitting ? "sitting.change" : "sitting.another_day"), nextSitting.open),
-      buttons: [mustTell ? [tell, this.resume("plain")] : [this.resume(), tell], business.openCount ? nothing : steps.end("plain")],
+      buttons: [
+        mustTell ? [tell, this.resume("plain")] : [this.resume(), tell],
+        business.openCount ? nothing : steps.end("plain"),
+      ],
     };
   }
 

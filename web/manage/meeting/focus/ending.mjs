@@ -33,7 +33,8 @@ export function endingCard(steps, adjournment) {
     line(steps, vote, t("desk.left.vacant", { count: seats }), t("desk.fate.vacant")),
   );
   const electsWithoutQuorum = kinds.includes("declare") && meeting.presence.has_quorum === false;
-  const mayMove = !(desk.isObserver || business.runningVote || meeting.adjourned_at) && meeting.presence.has_quorum !== false;
+  const mayMove =
+    !(desk.isObserver || business.runningVote || meeting.adjourned_at) && meeting.presence.has_quorum !== false;
   const isDone = !subjects.length;
   const onward = isDone ? nothing : steps.onward("");
   const first = meeting.adjourned_at ? adjournment.resume() : onward;

@@ -19,7 +19,9 @@ import { Stopped } from "../../parts/prompt.mjs";
 /** Tells whether a name alone makes a candidate in it. A party list needs the editor. @param {Vote} vote */
 const electsPeople = ({ questions, question_ids: ids, unopposed, vacancies }) =>
   Boolean(unopposed?.length || vacancies?.length) ||
-  questions.some((question, number) => ids?.[number]?.nominee || (kindOf(question) === "people" && !hasLists(question)));
+  questions.some(
+    (question, number) => ids?.[number]?.nominee || (kindOf(question) === "people" && !hasLists(question)),
+  );
 
 /** Throws Refused, NoAnswer. @param {string} vote */
 const readDraft = async (vote) => new Edit(await api.get(`/api/elections/${vote}?consistency=linearizable`));

@@ -89,7 +89,8 @@ export class Focus {
     const { business } = this.steps;
     const item = business.item(business.focus);
     const { adjourned_at: adjournedAt } = business.meeting;
-    if (adjournedAt && (item || !business.openCount)) return keyed("recess", cardView(this.adjournment.card(adjournedAt)));
+    if (adjournedAt && (item || !business.openCount))
+      return keyed("recess", cardView(this.adjournment.card(adjournedAt)));
     if (!item) return keyed(business.focus, cardView(endingCard(this.steps, this.adjournment)));
     return keyed(item.id, cardView({ title: item.title, labels: this.#labels(item), ...this.#content(item) }));
   }

@@ -48,7 +48,10 @@ export class OpenVote {
     const isWatched = vote?.status === "open" && hasQuorumRule(vote);
     const quorums = isWatched ? new Quorums({ election: vote, path: `/api/elections/${vote.id}` }) : null;
     const { meeting, runningVote } = this.focus.steps.business;
-    await Promise.all([quorums?.load(), this.meetingQuorum.load(newestSitting(meeting).quorum ? runningVote?.id : undefined)]);
+    await Promise.all([
+      quorums?.load(),
+      this.meetingQuorum.load(newestSitting(meeting).quorum ? runningVote?.id : undefined),
+    ]);
     this.quorums = quorums;
     const isComplete = vote && hasEverybodyVoted(vote);
     this.#exposed = isComplete && !this.focus.desk.isObserver ? await readSecrecy(vote, { after: "close" }) : [];
