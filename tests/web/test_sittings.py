@@ -5,11 +5,13 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.async_api import Page, Route, expect
 
+from ballot.ledger.format.base64url import b64
 from tests.stories.people import confirm, press, says
 from tests.support.drafting import Committee, Vote, contest
 from tests.support.mail import text_of
 from tests.support.pages.chair import look
-from tests.support.pages.phones import sign_in
+from tests.support.pages.codes import give_file, list_with_code_file, print_letters
+from tests.support.pages.phones import motion, sign_in
 from tests.support.waiting import until
 from tests.web.console import signed_in
 from tests.web.desk import TITLE
@@ -35,8 +37,8 @@ async def mark(committee: Committee, meeting: str, members: list[str], *, presen
 async def show_hands(page: Page, against: int = 0) -> None:
     await press(page, "Show of hands")
     for number in range(against):
-        await page.locator(".hand").nth(number).get_by_label("No", exact=True).check()
-    await page.locator(".hand").nth(against).get_by_label("Yes").check()
+        await page.locator(".pile").nth(number).get_by_label("No", exact=True).check()
+    await page.locator(".pile").nth(against).get_by_label("Yes").check()
     await press(page, "All others: Yes")
     await press(page, "Record the hands")
     await expect(page.locator(".winner")).to_have_text("Carried.")
@@ -207,3 +209,28 @@ async def test_a_second_call_keeps_everybody_present(town, console) -> None:
         await press(sue.page, "Go on with this quorum")
         await says(sue.page, "Quorum reached: 7 of 8 shares", "Open the vote for 3 members")
     assert await sittings_of(committee, meeting) == [(2, 5, "")]
+
+
+@pytest.mark.extended
+async def test_letters_announce_the_next_sitting_and_only_its_open_business(town, console) -> None:
+    chair = await town.organiser.call_meeting("Allotment holders")
+    _, file = await list_with_code_file(town, chair.meeting)
+    await chair.add_item("Welcome")
+    await chair.add_vote(motion("Buy a van?"))
+    await chair.begin()
+    meeting = b64(chair.meeting)
+    welcome, van = (await chair.show())["agenda"]["items"]
+    for item in (welcome, van):
+        await town.organiser_account.api.ask("PUT", f"/api/meetings/{meeting}/debate", {"item": item["id"]})
+    await chair.adjourn()
+    opens = datetime.now(UTC) + timedelta(days=400)
+    await chair.call_sitting(2, 2, opens_at=opens, place="The library")
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await press(page, "Tell the members")
+        await press(page, "Open the code file")
+        await give_file(page, file)
+        letter, *_ = await print_letters(page, "text=Print 3 letters")
+        assert all(part in letter for part in ("The library", str(opens.year), "Members needed for a quorum: 2"))
+        await expect(page.locator("#printed .agenda-sheet").first.locator("li")).to_have_text(["2. Buy a van?"])
+        await look(page, "sitting-letter")

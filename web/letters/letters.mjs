@@ -109,7 +109,7 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
     numberingSystem: "latn",
   });
   const details = ["place", "chair"].map((name) => (notice?.[name] ? html`${say(name, notice)}<br />` : nothing));
-  if (quorum) details.push(say(quorum, { count: notice.needed?.toLocaleString(election.language) }));
+  if (quorum) details.push(html`${say(quorum, { count: notice.needed?.toLocaleString(election.language) })}`);
   const groups = fingerprint.match(/.{4}/g).join(" ");
   return ({ number, name, postal, code, link, kind = usual }) => html`
     <header class=${isLong ? "small" : ""}><bdi>${organisation}</bdi>${logo}</header>
