@@ -139,7 +139,6 @@ async def test_phones_and_the_projector_follow_a_corrected_sitting(pages: Pages,
     ):
         await sign_in(pages.town, phone, committee.voters[0].email)
         await begin_adjourning(sue.page, "The library")
-        await look(sue.page, "ending-form")
         await confirm(sue.page, "Adjourn to another day")
         await says(phone, "It continues:", "The library")
         await says(wall, "It continues:")
@@ -153,6 +152,7 @@ async def test_phones_and_the_projector_follow_a_corrected_sitting(pages: Pages,
         await sue.page.fill("#next-sitting-quorum", "50%")
         await confirm(sue.page, "Save")
         await says(phone, "The school")
+        await says(wall, "The school")
         await look(phone, "phone-adjourned")
         await sue.show(f"{meeting}/summary")
         await says(sue.page, "The school")

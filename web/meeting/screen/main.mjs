@@ -4,7 +4,7 @@ import { memory } from "../../lib/client/account.mjs";
 import { api, explain, isForMembers, isOutsider, shortForm } from "../../ui/api.mjs";
 import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { follow } from "../../ui/live.mjs";
+import { follow, oneAtATime } from "../../ui/live.mjs";
 import { joinOtherTabs } from "../../ui/other-tabs.mjs";
 import { html, nothing, openPage } from "../../ui/page.mjs";
 import { SignIn } from "../../ui/signin.mjs";
@@ -68,8 +68,17 @@ function hear(name, fields) {
   if (name === "meeting" && !wall.known.meeting) page.speak(fields.language).then(show, show);
   if (name === "time") wall.aheadMs = Date.parse(fields.now) - Date.now();
   wall.known[name] = fields;
+  if (["meeting", "agenda"].includes(name) && wall.known.meeting?.resumes_at) readPlace().catch(() => {});
   show();
 }
+
+/** Only a login that takes part in the meeting is told where it continues. Throws Refused, NoAnswer. */
+const readPlace = oneAtATime(async () => {
+  wall.place = "";
+  const { sittings } = await shortForm(`/api/meetings/${id}`, "votes=titles");
+  wall.place = sittings?.at(-1)?.place ?? "";
+  show();
+});
 
 /** A login that could vote or organise is not left on the hall's computer: it ends with this page. */
 async function signedIn({ roles }) {

@@ -13,7 +13,10 @@ import { askedView, backgroundView, debateView, isTitledByQuestion } from "../de
 import { progressOf, stateNotice, votedIn } from "../state.mjs";
 import { verdictView } from "../verdict.mjs";
 
-/** @typedef {{id: string, known: Record<string, any>, isLive: boolean, aheadMs: number}} Wall `aheadMs`: the nodes' clock. */
+/**
+ * @typedef {{id: string, known: Record<string, any>, isLive: boolean, aheadMs: number, place?: string}} Wall
+ * `aheadMs`: the nodes' clock. `place`: that of the next sitting.
+ */
 
 /** A closing time further away is only the one that every vote with codes has. */
 const COUNTDOWN_MS = 3_600_000;
@@ -27,7 +30,7 @@ export function wallView(wall) {
     <div class="wall ${hasVote || debate ? "" : "lobby"}">
       <h1>${logo()}<span>${branding.name ? html`<span class="organisation">${asWritten(branding.name)}</span> ` : nothing}<bdi>${meeting.title}</bdi></span></h1>
       <div id="stage" tabindex="0" role="region" aria-label=${t("meeting.title")}>
-        ${stateNotice(meeting)} ${hasVote ? [backgroundView(vote), stage(wall)] : nothing} ${debate ? debateView(debate) : nothing}
+        ${stateNotice(meeting, wall.place)} ${hasVote ? [backgroundView(vote), stage(wall)] : nothing} ${debate ? debateView(debate) : nothing}
         ${hasVote || debate || meeting.resumes_at || meeting.state === "ended" ? nothing : html`<p class="invited">${t("meeting.once")}</p>`}
       </div>
       <div class="door">${meeting.state === "ended" ? nothing : joining(wall)} ${presence && !meeting.adjourned_at ? quorum(presence) : nothing}</div>
