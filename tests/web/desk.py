@@ -1,9 +1,17 @@
 """Operates the chair's desk as a chair does."""
 
-from playwright.async_api import Page
+import os
+
+from playwright.async_api import Page, expect
 
 from tests.stories.people import confirm, press
+from tests.web.controls import choose_language
+from tests.web.shots import SIZES, SMALL, flaws
 
+LAPTOP = {"width": 1366, "height": 768}
+IN_SIGHT = """.now > :is(header, .tools, footer) :is(h2, .button, .link, a):visible,
+    .now-warnings :is(.notice, .choice, .link):visible, .now-body > .notice, .now-facts, .winner,
+    #items button, .room-actions .button:visible, .room-wall, .room-side > a, .presence, .tabs a"""
 TITLE = "#now-title"
 """The title of the item in focus."""
 OUT_OF_SIGHT = """(elements) => elements.filter((element) => {
@@ -14,6 +22,25 @@ OUT_OF_SIGHT = """(elements) => elements.filter((element) => {
     return !edges.every((point) => element.contains(document.elementFromPoint(...point)));
 }).map((element) => element.innerText)"""
 """Lists the words of those elements that are clipped or covered."""
+
+
+async def is_all_in_sight(page: Page, name: str, parts: str = IN_SIGHT, *, may_warnings_scroll: bool = False) -> None:
+    """With SHOTS, it saves a picture in each language, and one on a phone."""
+    folder = os.environ.get("SHOTS")
+    await expect(page.locator(".now > footer .button.main:not(dialog *, [aria-disabled])")).to_have_count(1)
+    for language, code in (("Deutsch", "de"), ("Français", "fr"), ("English", "en")):
+        await choose_language(page, language)
+        await expect(page.locator("html")).to_have_attribute("lang", code)
+        if folder:
+            await page.screenshot(path=f"{folder}/desk-{name}-{code}.png")
+        assert await page.locator(parts).evaluate_all(OUT_OF_SIGHT) == [], (name, language)
+        overflow = await page.locator(".now-warnings").evaluate("(part) => part.scrollHeight - part.clientHeight")
+        assert may_warnings_scroll or overflow <= 1, (name, language)
+    await page.set_viewport_size(SIZES["phone"]["viewport"] if folder else SMALL["viewport"])
+    if folder:
+        await page.screenshot(path=f"{folder}/desk-{name}-phone.png", full_page=True)
+    assert await flaws(page) == []
+    await page.set_viewport_size(LAPTOP)
 
 
 async def move_on(page: Page, title: str = "") -> None:

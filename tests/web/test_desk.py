@@ -1,7 +1,6 @@
 """The chair's desk follows the open business, and keeps every warning and action in sight."""
 
 import asyncio
-import os
 import re
 import secrets
 
@@ -15,42 +14,18 @@ from tests.support.coded import Coded
 from tests.support.drafting import Committee, Vote, contest, winners
 from tests.support.pages.chair import look
 from tests.web.console import signed_in
-from tests.web.controls import choose_language
-from tests.web.desk import OUT_OF_SIGHT, TITLE, choose_item, end_meeting, move_on
-from tests.web.shots import SIZES, SMALL, Pages, flaws
+from tests.web.desk import IN_SIGHT, LAPTOP, OUT_OF_SIGHT, TITLE, choose_item, end_meeting, is_all_in_sight, move_on
+from tests.web.shots import Pages
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
-LAPTOP = {"width": 1366, "height": 768}
 DUES = "That the annual subscription be raised from £90 to £120 with effect from 1 September."
 AMENDED = DUES.replace("£120", "£105")
 LONG_NAME = "Maximiliane von Hohenzollern-Sigmaringen und zu Württemberg"
-IN_SIGHT = """.now > :is(header, .tools, footer) :is(h2, .button, .link, a):visible,
-    .now-warnings :is(.notice, .choice, .link):visible, .now-body > .notice, .now-facts, .winner,
-    #items button, .room-actions .button:visible, .room-wall, .room-side > a, .presence, .tabs a"""
 
 
 def motion(text: str) -> dict:
     return {"contests": [contest(text, "Yes", "No", "Abstain", method="motion", id="motion")]}
-
-
-async def is_all_in_sight(page: Page, name: str, parts: str = IN_SIGHT, *, may_warnings_scroll: bool = False) -> None:
-    """With SHOTS, it saves a picture in each language, and one on a phone."""
-    folder = os.environ.get("SHOTS")
-    await expect(page.locator(".now > footer .button.main:not(dialog *, [aria-disabled])")).to_have_count(1)
-    for language, code in (("Deutsch", "de"), ("Français", "fr"), ("English", "en")):
-        await choose_language(page, language)
-        await expect(page.locator("html")).to_have_attribute("lang", code)
-        if folder:
-            await page.screenshot(path=f"{folder}/desk-{name}-{code}.png")
-        assert await page.locator(parts).evaluate_all(OUT_OF_SIGHT) == [], (name, language)
-        overflow = await page.locator(".now-warnings").evaluate("(part) => part.scrollHeight - part.clientHeight")
-        assert may_warnings_scroll or overflow <= 1, (name, language)
-    await page.set_viewport_size(SIZES["phone"]["viewport"] if folder else SMALL["viewport"])
-    if folder:
-        await page.screenshot(path=f"{folder}/desk-{name}-phone.png", full_page=True)
-    assert await flaws(page) == []
-    await page.set_viewport_size(LAPTOP)
 
 
 async def open_next(page: Page, committee: Committee, meeting: str) -> Vote:

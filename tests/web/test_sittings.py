@@ -14,9 +14,8 @@ from tests.support.pages.codes import give_file, list_with_code_file, print_lett
 from tests.support.pages.phones import motion, sign_in
 from tests.support.waiting import until
 from tests.web.console import signed_in
-from tests.web.desk import TITLE
+from tests.web.desk import IN_SIGHT, LAPTOP, TITLE, is_all_in_sight
 from tests.web.shots import Pages
-from tests.web.test_desk import IN_SIGHT, LAPTOP, is_all_in_sight
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
