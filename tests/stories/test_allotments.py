@@ -237,10 +237,10 @@ class Association:
 
     async def the_election_takes_a_name_from_the_floor_and_two_rounds(self) -> None:
         await move_on(self.desk, ELECTION)
-        await press(self.desk, de("chair.amend.candidates"))
-        await press(self.desk, de("options.more"))
-        await self.desk.fill("#option-0-2", CLARA)
-        await press(self.desk, de("chair.amend.save"))
+        await press(self.desk, de("desk.nominees"))
+        await self.desk.get_by_label(de("desk.nominee.name")).fill(CLARA)
+        await press(self.desk, de("desk.nominee.save"))
+        await expect(self.desk.locator(".now-answers")).to_contain_text(CLARA)
         [slip] = await console.printed(self.desk, de("slips.print"), self.stage.folder / "slip.pdf")
         assert CLARA in slip and WITHOUT_PHONE[0] not in slip
         await self.on_slips([CLARA] * 3 + [BERND] * 2 + [ANNA] * 2, {CLARA: 2, BERND: 2, ANNA: 1}, "slips")
