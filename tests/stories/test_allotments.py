@@ -279,7 +279,7 @@ class Association:
         await self.next_action(de("chair.resume"))
         await expect(self.desk.get_by_role("button", name=de("chair.resume"))).to_have_count(0)
         await self.the_room_fills()
-        await move_on(self.desk, HEDGES)
+        await expect(self.desk.locator("#now-title")).to_contain_text(HEDGES)
         await self.by_hand(HEDGES, [NO] * 6 + [YES], [NO] * 5)
 
     async def the_teller_could_do_nothing_else(self) -> None:
