@@ -7,7 +7,7 @@ import re
 import pytest
 
 from ballot.mail.letter import LANGUAGES
-from ballot.people.code_letters import Notice, as_mail, letters_page, merge_sheet
+from ballot.people.code_letters import as_mail, first_notice, letters_page, merge_sheet
 from tests.support import node
 from tests.support.pages.letters import ELECTION, ISSUER, LONGEST, OUTSIDE, batch, letter
 from tests.support.paper import poppler, scanned
@@ -129,8 +129,8 @@ async def test_a_letter_has_the_telephone_number_and_the_wording_of_each_motion(
 
 @pytest.mark.skipif(PROGRAM is None, reason=MISSING)
 async def test_the_invitation_to_a_meeting_has_its_place_and_its_whole_agenda(tmp_path):
-    notice = Notice.of(MEETING)
-    assert notice.items[2].endswith("Ada, Bo\nTreasurer\nYan")
+    notice = first_notice(MEETING)
+    assert notice.items[2].wording.endswith("Ada, Bo\nTreasurer\nYan")
     letters = batch(letter(), letter(), letter("replacement"), meeting="m")._replace(notice=notice)
     async with browser() as chromium, device(chromium, "desktop") as page:
         pdf = await shown(page, tmp_path, letters, "A4")

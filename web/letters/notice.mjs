@@ -5,8 +5,7 @@ import { traitsOf } from "../lib/counting/traits.mjs";
 
 /**
  * @import { Schemas } from "#api"
- * @typedef {Partial<Omit<Schemas["MeetingNotice"], "items">> & {items: (Schemas["NoticeItem"] | string)[]}} Notice
- *   An item that is only its wording is numbered by its place.
+ * @typedef {Schemas["MeetingNotice"]} Notice
  */
 
 /**
@@ -21,12 +20,8 @@ export function motionsOf({ title, questions = [] }) {
 }
 
 /** Returns a meeting's items, each with its number before its title. @param {Notice} notice */
-export function numberedItems({ items }) {
-  return items.map((item, place) => {
-    const { number, wording } = typeof item === "string" ? { number: String(place + 1), wording: item } : item;
-    return { number: number.includes(".") ? number : `${number}.`, wording };
-  });
-}
+export const numberedItems = ({ items = [] }) =>
+  items.map(({ number, wording }) => ({ number: number.includes(".") ? number : `${number}.`, wording }));
 
 /** Returns the message that states the quorum of a later sitting, or "" for the first. @param {Notice} notice */
 export function quorumKey({ sitting = 1, needed, quorum_by: unit }) {
