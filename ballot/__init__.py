@@ -21,6 +21,7 @@ __all__ = [
     "Recorded",
     "Refused",
     "Results",
+    "SealedBallot",
     "Untrusted",
     "VerifiedEvent",
 ]
@@ -35,6 +36,7 @@ if TYPE_CHECKING:
         Recorded,
         Refused,
         Results,
+        SealedBallot,
         Untrusted,
         VerifiedEvent,
     )

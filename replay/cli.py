@@ -14,6 +14,7 @@ COMMANDS = {
     "rebuild": ".replay.rebuild.cli:rebuild_command",
     "receipt": ".replay.receipt_cli:receipt_command",
     "show": ".replay.events.cli:show_command",
+    "test": ".replay.ballot_test_cli:ballot_test_command",
     "witness-key": ".replay.monitor.cli:witness_key_command",
 }
 
@@ -23,7 +24,7 @@ COMMANDS = {
     commands=LazyCommands(COMMANDS),
     context_settings={"help_option_names": ["-h", "--help"]},
     sections={
-        "Check": "audit receipt count rebuild",
+        "Check": "audit receipt test count rebuild",
         "Read the log": "export log show",
         "Watch the servers": "follow witness-key",
     },

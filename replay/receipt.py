@@ -7,6 +7,7 @@ receipt's log is the published one.
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from typing import Any
 
 from ..ledger.format.checkpoint import Checkpoint, read_note
 from ..ledger.format.entry import Entry, parse
@@ -16,6 +17,7 @@ from ..ledger.format.receipt import Receipt, ReceiptError, verify
 from ..ledger.format.receipt import parse as parse_receipt
 from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.succession import CHANGES, Succession, SuccessionError, UnsignedRecovery
+from ..voting.events import read_event
 from ..voting.scheme import scheme_casting, scheme_named, scheme_part
 from .audit.chain import read_header
 from .audit.logtree import LogTree
@@ -33,7 +35,8 @@ class Confirmed:
     `committed`: the given ballot is the recorded one; None if no ballot was given. `size` and `root`: from the
     checkpoint. `published`: an export has the same log. `on_board`: whether the ballot is among the published ones in
     that export; None if not all are published, or if there is no ballot or export. `consistent`: the size of the other
-    checkpoint, which belongs to the same log; None if there was none.
+    checkpoint, which belongs to the same log; None if there was none. `fingerprint`: that of the recorded ballot, if
+    its scheme has one.
     """
 
     index: int
@@ -45,6 +48,7 @@ class Confirmed:
     published: bool
     on_board: bool | None
     consistent: int | None
+    fingerprint: str | None = None
 
 
 def pinned(genesis_file: bytes) -> Entry:
@@ -208,7 +212,17 @@ def _check(
         published=root_at is not None,
         on_board=None,
         consistent=consistent,
+        fingerprint=_fingerprint(entry, receipt),
     )
+
+
+def _fingerprint(entry: Entry, receipt: Receipt) -> str | None:
+    scheme = scheme_casting(entry.kind)
+    if scheme is None or not scheme_named(scheme).has_ballot_tests or not receipt.public:
+        return None
+    with refused_as("MalformedReceipt"):
+        cast: Any = read_event(parse(receipt.header, receipt.public))
+    return scheme_named(scheme).ballot_fingerprint(cast.eid, cast.ballot)
 
 
 def _commits(entry: Entry, receipt: Receipt, body: bytes) -> bool:

@@ -92,6 +92,8 @@ def receipt_command(
 def _in_words(confirmed: Confirmed) -> Iterator[str]:
     yield f"valid: entry {confirmed.index} ({confirmed.kind}), in the log of {confirmed.size} entries"
     yield "the ballot is the one recorded" if confirmed.committed else "no ballot given: only the place is proven"
+    if confirmed.fingerprint:
+        yield f"the recorded ballot has the fingerprint {confirmed.fingerprint}"
     if confirmed.consistent is not None:
         yield f"the log is the same as that of the other checkpoint, of {confirmed.consistent} entries"
     if confirmed.committed:

@@ -8,11 +8,13 @@ from functools import cache
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from ..ledger.format.base64url import b64
+from ..ledger.format.entry import Entry
 from ..voting.counting import Choice
 from ..voting.cryptography.ed25519 import SigningKey
 from ..voting.definitions.definition import Definition
 from ..voting.election.messages import Event
 from ..voting.scheme import scheme_part
+from ..voting.uncast_ballot import UncastBallot
 from .api import Api, Refused, Reply
 from .wallet import Secrets
 
@@ -21,6 +23,8 @@ if TYPE_CHECKING:
     from .organiser import Organiser
     from .vote import TrustedElection
     from .voter import Voter
+
+NO_TESTS = "this election's ballots have no fingerprint, and cannot be tested: only those of the mix-net can"
 
 
 class NotReady(Exception):
@@ -63,6 +67,14 @@ class SchemeVoting(ABC):
     def fill_in(self, voter: Voter, election: TrustedElection, answers: Choice) -> Secrets:
         """The wallet's record, with a new ballot as its `body`."""
 
+    def seal(self, election: TrustedElection, answers: Choice) -> UncastBallot:
+        """Makes a ballot to test or to cast. Raises NotReady, InvalidChoice, and ValueError if there are no tests."""
+        raise ValueError(NO_TESTS)
+
+    def recorded_ballot(self, election: TrustedElection, entry: Entry, key: SigningKey | None) -> bytes:
+        """Returns the ballot of `election.voter` in a proven entry, which `key` must have signed. Raises Untrusted."""
+        raise ValueError(NO_TESTS)
+
     @abstractmethod
     async def cast(self, voter: Voter, election: TrustedElection, node: int) -> Reply: ...
 
@@ -98,9 +110,8 @@ class SignedInVoting(SchemeVoting):
         """The body of the request, apart from the login's token. `key` is that of a voting code."""
 
     def fill_in(self, voter: Voter, election: TrustedElection, answers: Choice) -> Secrets:
-        if not election.voter:
-            raise NotReady("this login is not on the roll, or votes for several members: name the `member`")
-        return _record(election, self.make_ballot(election, answers))
+        require_member(election)
+        return ballot_record(election, self.make_ballot(election, answers))
 
     async def cast(self, voter: Voter, election: TrustedElection, node: int) -> Reply:
         """A ballot for a weight or group that has changed is given up."""
@@ -110,12 +121,18 @@ class SignedInVoting(SchemeVoting):
             return await voter.account.api.ask("POST", path, fields, only_at=node)
         except Refused as refused:
             if refused.refusal in ("WrongClass", "BallotProof"):
-                voter.keep(_record(election, b""))
+                voter.keep(ballot_record(election, b""))
             raise
 
 
-def _record(election: TrustedElection, ballot: bytes) -> Secrets:
-    """It has only the ballot. Whatever randomness encrypted that is forgotten at once."""
+def require_member(election: TrustedElection) -> None:
+    """Raises NotReady unless it is clear whose ballot this is."""
+    if not election.voter:
+        raise NotReady("this login is not on the roll, or votes for several members: name the `member`")
+
+
+def ballot_record(election: TrustedElection, ballot: bytes) -> Secrets:
+    """Returns the wallet's record, which has only the ballot. Its randomness is forgotten at once."""
     return Secrets(eid=election.eid, ballot_key=b"", prefix=b"", blinded=b"", inverse=b"", body=ballot)
 
 

@@ -12,7 +12,7 @@ from ..ledger.format.entry import Entry, encode_map, parse
 from ..voting import orders
 from ..voting.definitions.definition import Definition, decode_definition, election_id
 from ..voting.franchise import Franchise
-from ..voting.scheme import is_named_vote
+from ..voting.scheme import is_named_vote, scheme_named
 from .scheme import SchemeVoting, voting_named
 from .trust import Trust, Untrusted, doubting
 
@@ -54,6 +54,15 @@ class TrustedElection:
     def is_named(self) -> bool:
         """Then the committee and the members will see this vote. Tell the voter first."""
         return is_named_vote(self.definition.scheme)
+
+    @property
+    def has_ballot_tests(self) -> bool:
+        """Whether its ballots have fingerprints, and can be tested."""
+        return scheme_named(self.definition.scheme).has_ballot_tests
+
+    def fingerprint_of(self, ballot: bytes) -> str | None:
+        """Returns the ballot's fingerprint, if the scheme has one."""
+        return scheme_named(self.definition.scheme).ballot_fingerprint(self.eid, ballot)
 
     @property
     def closes_us(self) -> int:

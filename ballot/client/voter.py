@@ -5,17 +5,19 @@ import hmac
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from hashlib import sha256
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ..ledger.format import rsa
+from ..ledger.format.base64url import b64
 from ..ledger.format.entry import Entry
 from ..voting.codes import voter_key
 from ..voting.counting import Choice
 from ..voting.cryptography.ed25519 import SigningKey
 from ..voting.scheme import DEFAULT_SCHEME
+from ..voting.uncast_ballot import UncastBallot
 from . import vote
 from .account import Account
 from .api import Refused, Reply
@@ -23,9 +25,9 @@ from .corrections import corrected, corrected_anonymously
 from .log import Log
 from .organiser import Organiser
 from .proxies import Proxies
+from .scheme import NO_TESTS, ballot_record, require_member, voting_named
 from .scheme import NotReady as NotReady
-from .scheme import voting_named
-from .trust import Untrusted, doubting
+from .trust import Untrusted, doubting, number_in
 from .voting_code import check_organiser, read_code_or_link
 from .wallet import Secrets, Store, decode_secrets, encode_secrets
 
@@ -36,6 +38,13 @@ NewKey = Callable[[], Awaitable[RSAPrivateKey]]
 async def make_key() -> RSAPrivateKey:
     """A fresh ballot key."""
     return await asyncio.to_thread(rsa.generate, BALLOT_KEY_BITS)
+
+
+class RecordedBallot(NamedTuple):
+    """A member's ballot in this `entry` of the log."""
+
+    entry: int
+    fingerprint: str
 
 
 class Voter:
@@ -109,6 +118,37 @@ class Voter:
             secrets = election.voting.fill_in(self, election, answers)
             self.keep(secrets)
         return secrets.body
+
+    def seal(self, election: vote.TrustedElection, answers: Choice) -> UncastBallot:
+        """Encrypts a ballot of the mix-net, and stores nothing. Either `test` it, or pass it to `commit`.
+
+        Raises NotReady, InvalidChoice, and ValueError in another scheme.
+        """
+        return election.voting.seal(election, answers)
+
+    def commit(self, election: vote.TrustedElection, sealed: UncastBallot) -> bytes:
+        """Stores a sealed ballot for `cast`, unless there is one, and returns the stored one. Raises ValueError."""
+        ballot = sealed.release()
+        secrets = self.secrets(election)
+        if secrets is None or not secrets.body:
+            self.keep(ballot_record(election, ballot))
+        return self.ballot(election)
+
+    async def recorded(self, election: vote.TrustedElection) -> RecordedBallot | None:
+        """Proves from the log which ballot is recorded for this member. Returns None if a node says that none is.
+
+        Raises Untrusted, Refused, NoAnswer, NotReady, and ValueError if the scheme has no fingerprints.
+        """
+        if not election.has_ballot_tests:
+            raise ValueError(NO_TESTS)
+        require_member(election)
+        voters = (await self.view(election.id))["voters"] or []
+        member: dict[str, Any] = next((voter for voter in voters if voter["id"] == b64(election.voter)), {})
+        if member.get("ballot_at") is None:
+            return None
+        entry = await self.log.entry(number_in(member, "ballot_at"))
+        ballot = election.voting.recorded_ballot(election, entry, self.code_key)
+        return RecordedBallot(entry.index, election.fingerprint_of(ballot) or "")
 
     async def cast(self, election: vote.TrustedElection, node: int) -> Reply:
         """Sends the stored ballot to one node. `accept` must verify the answer. Raises Refused, NoAnswer, NotReady."""

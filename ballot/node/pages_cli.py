@@ -50,15 +50,16 @@ def publish_command() -> None:
 
 
 @pages.command("file", short_help="Save a page as one HTML file.")
-@click.argument("page", type=click.Choice(["vote", "meeting", "trustee", "manage"]))
+@click.argument("page", type=click.Choice(["vote", "meeting", "trustee", "manage", "test"]))
 @click.argument("nodes", nargs=-1, required=True, metavar="URL...")
 @click.option("--out", type=click.Path(dir_okay=False, path_type=Path), help="The file to write.  [default: PAGE.html]")
 @accept_option
 def file_command(page: str, nodes: tuple[str, ...], out: Path | None, accepted: frozenset[bytes]) -> None:
     """Save a page as one HTML file, which people open from their own disk.
 
-    PAGE is vote (for voters), meeting (for its members), trustee, or manage (the organiser's console). URL... are the
-    addresses of all nodes, and the one for ballots if there is one. The file talks to no others.
+    PAGE is vote (for voters), meeting (for its members), trustee, manage (the organiser's console), or test (checks a
+    tested ballot). URL... are the addresses of all nodes, and the one for ballots if there is one. The file talks to no
+    others.
 
     \b
       ballot pages file vote https://n1.example.org https://n2.example.org

@@ -7,7 +7,7 @@ audit.
 from ..client.api import NoAnswer, Refused
 from ..client.trust import Untrusted
 from .client import Ballot
-from .records import Election, ListedElection, Outcome, Recorded, Results, VerifiedEvent
+from .records import Election, ListedElection, Outcome, Recorded, Results, SealedBallot, VerifiedEvent
 
 __all__ = [
     "Ballot",
@@ -18,6 +18,7 @@ __all__ = [
     "Recorded",
     "Refused",
     "Results",
+    "SealedBallot",
     "Untrusted",
     "VerifiedEvent",
 ]

@@ -43,10 +43,10 @@ from .auditing import recount
 from .elections import ROLES, listed_elections, proven_election
 from .following import proven_events
 from .outcomes import outcomes_in
-from .records import Election, ListedElection, Outcome, Recorded, Results, VerifiedEvent
+from .records import Election, ListedElection, Outcome, Recorded, Results, SealedBallot, VerifiedEvent
 from .roll import Voters, members_in, roll_size_in
 from .session import AskCode, BlockingSession
-from .voting import cast_vote
+from .voting import cast_vote, find_recorded, seal_ballot
 
 JSON = "application/json"
 POLL_S = 0.5
@@ -184,13 +184,34 @@ class Ballot:
         `voter` is a member's id, for a proxy or a shared mailbox. `code` is a voting code beside a login by mail.
         """
         identifier = election_id(election)
-        voter = optional_text("voter", voter)
-        code = optional_text("code", code) or self._session.code
-        if not isinstance(answers, list | tuple | None):
-            raise ValueError("answers: give a list with one answer for each question")
+        whose = self._whose(voter, code)
+        _require_list(answers)
         with self._wallet() as wallet:
-            log = self._log(wallet.store)
-            return cast_vote(self._session, wallet, log, identifier, answers, voter_id=voter, code=code)
+            return cast_vote(self._session, wallet, self._log(wallet.store), identifier, answers, **whose)
+
+    def seal(
+        self, election: ElectionName, answers: Sequence[Answer], *, voter: str = "", code: str = ""
+    ) -> SealedBallot:
+        """Encrypts a ballot of the mix-net, to be either tested or cast. The arguments are those of `vote`."""
+        identifier = election_id(election)
+        whose = self._whose(voter, code)
+        _require_list(answers)
+        with self._remembered_log() as log:
+            ballot, whose["voter_id"] = seal_ballot(self._session, log, identifier, answers, **whose)
+
+        def cast() -> Recorded:
+            body = ballot.release()
+            with self._wallet() as wallet:
+                return cast_vote(self._session, wallet, self._log(wallet.store), identifier, body, **whose)
+
+        return SealedBallot(ballot, cast)
+
+    def recorded(self, election: ElectionName, *, voter: str = "", code: str = "") -> Recorded | None:
+        """Returns the member's ballot of the mix-net as the log proves it, wherever it was cast. It has no receipt."""
+        identifier = election_id(election)
+        whose = self._whose(voter, code)
+        with self._remembered_log() as log:
+            return find_recorded(self._session, log, identifier, **whose)
 
     def results(self, election: ElectionName, *, wait: float = 0) -> Results:
         """Returns the results as the server states them, after waiting up to `wait` seconds for final ones."""
@@ -249,6 +270,9 @@ class Ballot:
         )
         return reply.json() if reply.body and reply.media == JSON else reply.body
 
+    def _whose(self, voter: str, code: str) -> dict[str, str]:
+        return {"voter_id": optional_text("voter", voter), "code": optional_text("code", code) or self._session.code}
+
     @contextmanager
     def _wallet(self) -> Iterator[Wallet]:
         if self._folder is None:
@@ -270,6 +294,11 @@ class Ballot:
     def _log(self, store: Store) -> Log:
         connections = self._session.connections
         return self._session.run(lambda: trusted_log(connections, store, self._genesis, self._accepted, ask=False))
+
+
+def _require_list(answers: object) -> None:
+    if not isinstance(answers, list | tuple | None):
+        raise ValueError("answers: give a list with one answer for each question")
 
 
 def _content(body: Any) -> bytes | None:

@@ -1,8 +1,11 @@
 """What the client's calls return."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
+
+from ..voting.uncast_ballot import UncastBallot
 
 
 @dataclass(frozen=True)
@@ -52,12 +55,30 @@ class Recorded:
     """A ballot in entry `index` of the log. With `already_cast`, the answers of an earlier call count.
 
     The `receipt` may show the vote after the count. If the ballot was published before its receipt arrived, there is
-    none, and `index` is 0.
+    none, and `index` is 0. Only a ballot of the mix-net has a `fingerprint`.
     """
 
     index: int
     already_cast: bool
     receipt: str = field(repr=False)
+    fingerprint: str | None = None
+
+
+class SealedBallot:
+    """A ballot that is only in memory. Call `test` or `cast`, once: after either, both raise ValueError."""
+
+    def __init__(self, ballot: UncastBallot, cast: Callable[[], Recorded]) -> None:
+        self.fingerprint = ballot.fingerprint
+        self._ballot = ballot
+        self._cast = cast
+
+    def test(self) -> str:
+        """Returns the text for a checker, which shows the answers. This ballot can then never be cast."""
+        return self._ballot.test()
+
+    def cast(self) -> Recorded:
+        """Casts this ballot, unless the wallet has an earlier one. After NoAnswer, call `Ballot.vote`."""
+        return self._cast()
 
 
 @dataclass(frozen=True)

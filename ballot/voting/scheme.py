@@ -25,6 +25,8 @@ from typing import TYPE_CHECKING, Any, Generic, Literal, Protocol, TypeVar, get_
 
 from msgspec import UNSET, UnsetType
 
+from .uncast_ballot import BadTest, CheckedTest
+
 if TYPE_CHECKING:
     from ..ledger.format.entry import Entry
     from ..ledger.format.receipt import Receipt
@@ -82,6 +84,8 @@ class Scheme(ABC, Generic[D]):
     """Those of the entries that anybody may read without a login, so that their authors stay unrecognised."""
     is_named = False
     """Whether the committee and the members see who voted how."""
+    has_ballot_tests = False
+    """Whether a ballot has a fingerprint, and a voter can test it instead of casting it."""
     trustee_key_bytes = 0
     """The length of a trustee's public key, by which a draft's keys are told apart. 0 if the scheme has no trustees."""
     opening_has_key = False
@@ -124,6 +128,14 @@ class Scheme(ABC, Generic[D]):
     @abstractmethod
     def records_ballot(self, receipt: Receipt, ballot: bytes) -> bool:
         """Whether the receipt's entry, which is of `cast_kind`, commits to this ballot. Raises ValueError."""
+
+    def ballot_fingerprint(self, eid: bytes, ballot: bytes) -> str | None:
+        """Returns the fingerprint that the voter was shown before casting, if the scheme `has_ballot_tests`."""
+        return None
+
+    def check_test(self, election: bytes, definition: bytes, text: str) -> CheckedTest:
+        """Seals the ballot of a test again, with the key that follows from the definition. Raises BadTest."""
+        raise BadTest("NoTests", "this election's ballots cannot be tested: only those of the mix-net can")
 
     # -- after a restore
 

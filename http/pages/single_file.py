@@ -135,7 +135,7 @@ def _pairs(names: str) -> list[tuple[str, str]]:
 
 
 def single_file(folder: Path, page: str, nodes: Sequence[str], recoveries: Collection[bytes] = ()) -> bytes:
-    """The page ("vote", "meeting", "trustee" or "manage") for the nodes at these addresses. Raises PackError."""
+    """The page in this folder of `web/`, such as "vote", for the nodes at these addresses. Raises PackError."""
     index = with_recoveries((folder / page / "index.html").read_text("utf-8"), recoveries)
     links = [(found["rel"], _place(page, found["href"])) for found in _LINK.finditer(index)]
     source = _SCRIPT.search(index)

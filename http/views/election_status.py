@@ -21,6 +21,7 @@ from ...voting.drafts.settings import Contact, CountWaits, OrganisedBy, SignInWa
 from ...voting.election.count_gate import WaitReason
 from ...voting.election.interruptions import AfterRestore
 from ...voting.life_cycle import PUBLISHED
+from ...voting.scheme import DEFAULT_SCHEME, SchemeName
 from ..plumbing.fields import (
     CastCount,
     CodeFileKey,
@@ -40,6 +41,8 @@ from ..signin.permissions import seen_election
 from .corrections import CorrectionView, correction_views
 from .elections import StatusWord
 from .trustees import KeysEvent, keys_of
+
+OpenedScheme = Annotated[SchemeName | None, doc("Its ballot scheme, once it is opened.")]
 
 
 class StatusEvent(msgspec.Struct, frozen=True):
@@ -64,6 +67,8 @@ class StatusView(msgspec.Struct, frozen=True):
     count_waits_for: WaitReason | None
     replaced_by: Replacement = None
     after_restore: AfterRestore | None = None
+    opened_at: Annotated[int | None, doc("The index of the entry that opened it.")] = None
+    scheme: OpenedScheme = None
 
 
 class TurnoutEvent(msgspec.Struct, frozen=True):
@@ -140,4 +145,6 @@ async def status_view(services: Services, user: bytes, election: bytes) -> Statu
         count_waits_for=row.count_waits_for,
         replaced_by=B64(row.replaced_by) if row.replaced_by else None,
         after_restore=row.after_restore,
+        opened_at=row.opened_at,
+        scheme=(draft.scheme or DEFAULT_SCHEME) if row.eid else None,
     )

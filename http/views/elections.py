@@ -63,7 +63,7 @@ from ...voting.franchise import CROWD
 from ...voting.further_rounds.round_changes import RoundChange
 from ...voting.life_cycle import OPEN, UNCOUNTED, Status
 from ...voting.merging import LARGE_CLASS
-from ...voting.scheme import DEFAULT_SCHEME
+from ...voting.scheme import DEFAULT_SCHEME, scheme_named
 from ...voting.tables import Orders, ProxyCount
 from ...voting.weight import as_number
 from ..plumbing.fields import (
@@ -375,7 +375,10 @@ async def _as_user_sees_it(
 ) -> tuple[queries.UserElection, ElectionDraft, list[ElectorView]]:
     seen = await shown_election(connection, election, user)
     draft = await services.draft(connection, seen.election)
-    return seen, draft, await elector_views(connection, services.private, election, user) if seen.on_roll else []
+    if not seen.on_roll:
+        return seen, draft, []
+    with_ballots = scheme_named(draft.scheme or DEFAULT_SCHEME).has_ballot_tests
+    return seen, draft, await elector_views(connection, services.private, election, user, with_ballots=with_ballots)
 
 
 async def _same_for_all(

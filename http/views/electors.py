@@ -36,12 +36,13 @@ class ElectorView(msgspec.Struct, frozen=True):
     guest: Annotated[bool, doc("On a meeting's list: the user is no member, and has no vote of their own.")] = False
     on_paper: Annotated[bool, doc("The member is ticked off as having voted on paper or by hand.")] = False
     exposure: Annotated[Cause | None, doc("Why `alike` is below five, so that the vote is not called secret.")] = None
+    ballot_at: Annotated[int | None, doc("In the mix-net, the entry with the ballot that the member has cast.")] = None
 
 
 async def elector_views(
-    connection: Connection, private: PrivateReader, election: bytes, user: bytes
+    connection: Connection, private: PrivateReader, election: bytes, user: bytes, *, with_ballots: bool = False
 ) -> list[ElectorView]:
-    """In the order of their names, the user's own first."""
+    """In the order of their names, the user's own first. `with_ballots`: the entry of a vote has its ballot."""
     found = await electors(connection, election, user)
     members = await private.members(connection, {(one.named_at, one.voter) for one in found})
     voters, views = await franchises.on_roll(connection, election), []
@@ -63,6 +64,7 @@ async def elector_views(
             email=member.address or None if is_nameless else None,
             holder=B64(one.holder) if one.holder else None,
             guest=one.guest,
+            ballot_at=one.voted_at if with_ballots and not one.is_represented else None,
         )
         views.append(view)
     if any(view.alike < CROWD for view in views):

@@ -11,7 +11,7 @@ from ...voting.election.count_gate import WaitReason
 from ...voting.election.interruptions import AfterRestore
 from ..plumbing.fields import CodeFileKey, DefinitionHash, EntryIndex, ProxyLimit, Replacement, WayFingerprint
 from ..plumbing.parse import doc
-from .election_status import StatusView
+from .election_status import OpenedScheme, StatusView
 from .elections import StatusWord
 from .meetings import MeetingStatus
 from .nominations import CallView
@@ -43,6 +43,7 @@ class ElectionSignIn(msgspec.Struct, frozen=True):
     count_waits_for: WaitReason | None
     date_changes: Annotated[list[DateChange], doc("With these, a voter can check a receipt without a login.")]
     after_restore: AfterRestore | None = None
+    scheme: OpenedScheme = None
 
 
 class MeetingSignIn(msgspec.Struct, frozen=True):

@@ -54,7 +54,8 @@ from proxies where election = coalesce(elections.meeting, elections.election) an
 _USED = "from proxies where election = elections.election and used_by is not null"
 OF_LOGIN = f"""
 select listed.voter, roll.weight, roll.decimals, roll.group, voted.held is not null as began,
-       listed.named_at, own.key, listed.holder, voted.online is false as on_paper, roll.guest is true as guest
+       listed.named_at, own.key, listed.holder, voted.online is false as on_paper, roll.guest is true as guest,
+       case when voted.online then voted.voted_at end as voted_at
 from ({_OWN}) as own
 cross join lateral (
     select own.voter, own.named_at, null::bytea as holder
@@ -65,8 +66,8 @@ cross join lateral (
 ) as listed
 cross join lateral (select * from roll where election = elections.election and voter = listed.voter
                     and weight is not null offset 0) as roll
-left join lateral (select true as held, online from participation where eid = elections.eid and voter = listed.voter
-                   offset 0) as voted on true"""
+left join lateral (select true as held, online, voted_at from participation
+                   where eid = elections.eid and voter = listed.voter offset 0) as voted on true"""
 """For a query that has a row of `elections`, and the value `user`."""
 
 _ELECTORS = f"""
@@ -96,6 +97,7 @@ class Elector:
     holder: bytes | None = None
     on_paper: bool = False
     guest: bool = False
+    voted_at: int | None = None  # The entry with which the member voted online, or began to.
     is_represented: bool = False
     listed_as: bytes | None = None  # Who got `key` last on the meeting's list, if that is another id than in its vote.
 

@@ -84,7 +84,7 @@ def test_a_vote_counts_once(town, club, tmp_path, scheme):
     expire_token(ada)
     vote = ada.vote(lunch, ["Pear"])
     assert vote.index and vote.receipt and not vote.already_cast
-    assert ada.vote(lunch, ["Apple"]) == Recorded(vote.index, True, vote.receipt)
+    assert ada.vote(lunch, ["Apple"]) == Recorded(vote.index, True, vote.receipt, vote.fingerprint)
     options = [f"--wallet={tmp_path / 'ada'}", f"--voter={election.raw['voters'][0]['id']}"]
     status = CliRunner().invoke(main, ["voter", "status", "--offline", "--node", town.cluster.nodes[0].url, *options])
     assert "the receipt verifies" in status.output

@@ -74,6 +74,25 @@
  * @property {(log: Log, kept: any) => Promise<boolean>} [isCounted] In its place, where a receipt does not.
  * @property {(kept: any) => string} [votingFile] Only where a vote can be begun and not cast. Then the page offers to
  *   go on at another device, and the `Voter` has `privateCode`, `resumeLink`, `resumeFile` and `regain`.
+ * @property {() => Promise<BallotTests>} [loadTests] Only where a voter can test a ballot instead of casting it.
+ * @property {(kept: any) => string} [fingerprintOf] Then this returns the fingerprint of the ballot that is kept.
+ *
+ * @typedef {object} BallotTests
+ * @property {(election: any, answers: any[][]) => Promise<UncastBallot>} seal For an election that the `Voter` believes.
+ * @property {(log: Log, id: string, openedAt: number) => Promise<Checker>} checker Proves the opening, and computes the key.
+ * @property {(log: Log, shown: import("#api").Schemas["ElectionView"], member: import("#api").Schemas["ElectorView"],
+ *   code: string) => Promise<{index: number, fingerprint: string} | null>} recorded Proves the ballot that a node names
+ *   as this member's. With a voting code, that must have signed it. Throws Untrusted.
+ *
+ * @typedef {object} UncastBallot It is only in memory. After `test` or `release`, both throw.
+ * @property {string} fingerprint
+ * @property {() => string} test Returns the text for a checker, and erases the ballot.
+ * @property {() => {ballot: Uint8Array, message: Uint8Array}} release Returns the ballot for `fillIn`, and erases the seed.
+ *
+ * @typedef {object} Checker
+ * @property {Definition} definition
+ * @property {(text: string) => Promise<{answers: any[][], fingerprint: string}>} check For a bad test, it throws an error
+ *   with a `fault`.
  *
  * @typedef {object} Casting
  * @property {(id: string, answers: any[][]) => Promise<boolean>} fillIn Seals the ballot. False if there is one already.

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import msgspec
 
+from ballot.ledger.format.base64url import b64
 from ballot.ledger.format.frame import frame, frame_hash, u32, u64
 from ballot.schemes.mixnet.voting.ballots import cast_message, check_ballot, make_ballot
 from ballot.schemes.mixnet.voting.ceremony import fingerprint, trustee_fingerprint
@@ -23,10 +24,12 @@ from ballot.schemes.mixnet.voting.group import (
 from ballot.schemes.mixnet.voting.keys import ElectionKeys, make_servers_key
 from ballot.schemes.mixnet.voting.parts import MixStep, sign_parts, step_start
 from ballot.schemes.mixnet.voting.schnorr import prove_knowledge
+from ballot.schemes.mixnet.voting.sealing import TEST_PREFIX, check_test, seal
 from ballot.schemes.mixnet.voting.shuffle import ShuffleStatement, check_shuffle, make_shuffle
 from ballot.schemes.mixnet.voting.steps import finish
 from ballot.voting.cryptography.ed25519 import SigningKey
 from ballot.voting.definitions.question import InvalidChoice, Question
+from ballot.voting.uncast_ballot import BadTest
 from tests.support import mixnet as m
 from tests.support.mixnet import EID, ELECTION, MixElection, fault_of, fixed_draw, put
 
@@ -36,6 +39,8 @@ ID, HASH = ELECTION, EID
 FRAMES = {
     "attest-mix-step": [HASH, u32(1), u64(7), START, b""],
     "mix-ballot": [HASH, BASE, ID, u32(0), BASE * 2],
+    "mix-ballot-fingerprint": [HASH, BASE * 2],
+    "mix-ballot-random": [START, HASH, u32(0)],
     "mix-cast": [HASH, ID, b"", u32(0), b"ballot"],
     "mix-ceremony": [ID, u32(1), u32(1), b"Ada", b"enrolment"],
     "mix-complaint": [HASH, u32(2)],
@@ -228,6 +233,54 @@ def ballots():
     }
 
 
+def ballot_tests():
+    options, voter = ["Ada", "Bo", "Cy"], m.voter_id(1)
+    plurality = [Question("?", "plurality", options, 1)]
+    wide = [Question("?", "stv", options, 3, write_ins=2), *plurality]
+    context = replace(MixElection.of().context, width=1)
+    cases = []
+    for name, questions, answers in [
+        ("one mark", plurality, [[1]]),
+        ("blank", plurality, [[]]),
+        ("five pieces, with zeros between the marks", wide, [["zoë", 2], [0]]),
+    ]:
+        own = replace(context, width=width_of(questions))
+        plaintext = pack_choice(questions, answers)
+        to_test, to_cast = (seal(own, voter, 0, plaintext, START) for _ in range(2))
+        test = to_test.test()
+        assert check_test(own, questions, test) == (to_cast.fingerprint, answers)
+        sealed = {"answers": answers, "ballot": to_cast.release(), "fingerprint": to_cast.fingerprint}
+        cases.append(case(name, "", "", questions=msgspec.to_builtins(questions), test=test, **sealed))
+    for name, fault, test in forged_tests(cases[0]["test"]):
+        try:
+            check_test(context, plurality, test)
+            found = ""
+        except BadTest as error:
+            found = error.name
+        cases.append(case(name, fault, found, questions=msgspec.to_builtins(plurality), test=test))
+    about = "with this `seed`, the `answers` give the `ballot` of this voter, its `fingerprint` and its `test`"
+    common = {"eid": EID, "key": context.key, "seed": START, "voter": voter, "weight_class": 0}
+    return {"about": about, **common, "cases": cases}
+
+
+def forged_tests(honest):
+    """(title, fault, text) for one question with three options."""
+    yield "nothing", "MalformedTest", ""
+    yield "no prefix", "MalformedTest", honest.removeprefix(TEST_PREFIX)
+    yield "another version", "MalformedTest", honest.replace("-1.", "-2.")
+    yield "a link", "MalformedTest", f"https://example.org/#{honest}"
+    yield "padding", "MalformedTest", f"{honest}="
+    for name, fault, data in [
+        ("a short seed", "MalformedTest", EID + START[1:]),
+        ("a trailing zero", "MalformedTest", EID + START + b"\x04\0"),
+        ("another election", "OtherElection", START + START + b"\x04"),
+        ("no such option", "InvalidChoice", EID + START + b"\x06"),
+        ("a byte after the marks", "InvalidChoice", EID + START + b"\x04\x01"),
+        ("more than the ballot holds", "InvalidChoice", EID + START + b"\x04" + bytes(29) + b"\x04"),
+    ]:
+        yield name, fault, TEST_PREFIX + b64(data)
+
+
 def shuffles():
     election = MixElection.of()
     rows = bytes(election.begin([[b"a", b"b", b"c"]]).lists[0])
@@ -326,6 +379,7 @@ MAKERS = {
     "keys": keys_,
     "choices": choices,
     "ballots": ballots,
+    "tests": ballot_tests,
     "shuffles": shuffles,
     "shares": shares,
     "parts": parts,

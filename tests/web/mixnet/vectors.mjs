@@ -11,8 +11,9 @@ import { isSigned, signingKey } from "../../../web/lib/cryptography/signing.mjs"
 import { readQuestion } from "../../../web/lib/definitions/definition.mjs";
 import { hex, u32, unhex, utf8 } from "../../../web/lib/format/bytes.mjs";
 import { inThisThread } from "../../../web/lib/parallel/work.mjs";
-import { castMessage, encryptBallot } from "../../../web/schemes/mixnet/ballot.mjs";
+import { ballotFingerprint, castMessage, encryptBallot } from "../../../web/schemes/mixnet/ballot.mjs";
 import { ballotFaults } from "../../../web/schemes/mixnet/ballot-check.mjs";
+import { checkTest, sealWithSeed } from "../../../web/schemes/mixnet/ballot-test.mjs";
 import { Count } from "../../../web/schemes/mixnet/count.mjs";
 import * as group from "../../../web/schemes/mixnet/group.mjs";
 import { checkKeys, complaintMessage, fingerprint } from "../../../web/schemes/mixnet/keys.mjs";
@@ -104,6 +105,16 @@ const CHECKS = {
     const [signer, holder] = [unhex(given.signer), unhex(given.holder)];
     assert(await isSigned(signer, unhex(given.signature), castMessage(election.eid, cast)));
     assert(await isSigned(signer, unhex(given.holder_signature), castMessage(election.eid, cast, holder)));
+  },
+
+  async tests({ questions: listed, test, answers, ballot, fingerprint: printed }, file) {
+    const questions = listed.map((question) => readQuestion(question));
+    const election = { eid: unhex(file.eid), key: unhex(file.key), width: widthOf(questions) };
+    assert.deepEqual(await checkTest(election, questions, test), { answers, fingerprint: printed });
+    const voter = { voter: unhex(file.voter), weightClass: file.weight_class };
+    const sealed = await sealWithSeed(election, voter, encodePlaintext(questions, answers), unhex(file.seed));
+    assert.deepEqual([hex(sealed.ballot), sealed.test], [ballot, test]);
+    assert.equal(ballotFingerprint(election.eid, sealed.ballot), printed);
   },
 
   async shuffles({ width, rows, data }, file) {

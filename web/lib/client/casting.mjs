@@ -57,7 +57,7 @@ export async function provenElection(voter, shown, { weight, group, credential_i
  * before, and stays as it is. "elsewhere" means that only another device can finish this vote.
  * @param {any} voter The scheme's `Voter` for this member.
  * @param {string} id @param {Election | null} election It is null if the vote was reserved on an earlier visit.
- * @param {Answers} answers
+ * @param {Answers | {ballot: Uint8Array}} answers Or a ballot that has been sealed already.
  * @returns {Promise<"sealed" | "earlier" | "elsewhere">}
  */
 export async function sealBallot(voter, id, election, answers) {

@@ -5,7 +5,7 @@
 // (the nodes contradict themselves, so tell the voter). A wrong argument throws a TypeError or RangeError that names it.
 
 import { sha256 } from "../cryptography/sha256.mjs";
-import { hex } from "../format/bytes.mjs";
+import { equal, hex } from "../format/bytes.mjs";
 import { readCode } from "../format/codes.mjs";
 import { parseFrame } from "../format/frame.mjs";
 import { loadVoting } from "../scheme/voter.mjs";
@@ -61,6 +61,12 @@ export { NoAnswer, Refused, UnconfirmedRecovery, Untrusted };
  * @property {number} signers How many servers signed for it.
  * @property {number} servers
  * @property {boolean} alreadyCast An earlier ballot of this member counts, and the answers of this call were not used.
+ * @property {string} [fingerprint] That of the ballot that counts. Only the mix-net has one.
+ *
+ * @typedef {object} SealedBallot A ballot that is only in memory. After `test` or `cast`, both throw.
+ * @property {string} fingerprint Show it before the voter decides between the two.
+ * @property {() => string} test Returns the text for a checker, which shows the answers. This ballot is never cast.
+ * @property {() => Promise<Recorded>} cast Casts it, unless this browser has an earlier one. After NoAnswer, call `vote`.
  *
  * @typedef {object} Whose
  * @property {string} [voter] The id of one of the election's `voters`, for a proxy or a shared mailbox.
@@ -230,20 +236,58 @@ export class Ballot {
    */
   async vote(id, answers, whose = {}) {
     id = idOf(id);
-    if (answers && !Array.isArray(answers))
-      throw new RangeError("answers: give a list with one answer for each question");
+    requireList(answers);
+    return this.#vote(id, answers, whose);
+  }
+
+  /**
+   * Encrypts a ballot of the mix-net, to be either tested or cast. Nothing is stored or sent.
+   * @param {ElectionName} id @param {Answer[]} answers @param {Whose} [whose]
+   * @returns {Promise<SealedBallot>}
+   */
+  async seal(id, answers, whose = {}) {
+    id = idOf(id);
+    requireList(answers);
+    const { shown, member, code } = await this.#find(id, whose);
+    requireOpen(shown, member, code);
+    const tests = await testsOf(shown);
+    const election = await provenElection(await this.#voterFor(shown, member, code), shown, member);
+    const ballot = await tests.seal(election, marksOf(election.definition.questions, answers));
+    const cast = async () => this.#vote(id, answers, { ...whose, voter: member.id }, ballot.release());
+    return { fingerprint: ballot.fingerprint, test: ballot.test, cast };
+  }
+
+  /**
+   * Returns the member's ballot of the mix-net as the log proves it, wherever it was cast, or null if there is none.
+   * @param {ElectionName} id @param {Whose} [whose] @returns {Promise<Recorded | null>}
+   */
+  async recorded(id, whose = {}) {
+    const { shown, member, code } = await this.#find(idOf(id), whose);
+    const tests = await testsOf(shown);
+    const log = await this.#openLog();
+    const recorded = await tests.recorded(log, shown, member, code);
+    if (!recorded) return null;
+    const { signers, servers } = await log.signed(await log.reader.checkpoint());
+    return { ...recorded, signers: signers.length, servers, alreadyCast: true };
+  }
+
+  /**
+   * @param {string} id @param {Answer[]} answers @param {Whose} whose
+   * @param {{ballot: Uint8Array}} [sealed] The ballot with these answers, if it has been sealed already.
+   * @returns {Promise<Recorded>}
+   */
+  async #vote(id, answers, whose, sealed) {
     let { shown, member, code } = await this.#find(id, whose, this.#seen.get(id));
     // A sealed ballot is sent again without a request that names its voter.
     if (!(await keptVote(await this.#storeOf(member), shown))?.body) ({ shown, member } = await this.#find(id, whose));
     const [store, scheme] = [await this.#storeOf(member), await loadVoting(shown)];
-    const voter = new scheme.Voter(this.account, await this.#openLog(), store, this.casts);
-    Object.assign(voter, { member: member.id, code });
+    const voter = await this.#voterFor(shown, member, code);
     await this.#adoptEarlierVote(voter, shown, member);
     const kept = await keptVote(store, shown);
     if (kept?.recorded) {
-      if (!(await voter.isLost(id))) return { ...kept.recorded, alreadyCast: true };
+      if (!(await voter.isLost(id))) return { ...kept.recorded, alreadyCast: true, ...fingerprintIn(scheme, kept) };
       await this.#prepareResend(voter, id, whose);
-      return this.vote(id, answers, whose);
+      return this.#vote(id, answers, whose, sealed);
     }
 
     const [standing, ballot, given] = [
@@ -253,11 +297,9 @@ export class Ballot {
     ];
     if (CANNOT_VOTE[standing]) throw refused(409, ...CANNOT_VOTE[standing]);
     if (standing !== "sealed") {
-      if (shown.status !== "open" || shown.after_restore === "paused") throw notOpen(shown);
-      if (member.key && !code) throw refused(403, "CodeNeeded", "this member needs the voting code");
+      requireOpen(shown, member, code);
       const election = await provenElection(voter, shown, member);
-      const marks = marksOf(election.definition.questions, answers);
-      const outcome = await sealBallot(voter, id, election, marks);
+      const outcome = await sealBallot(voter, id, election, sealed ?? marksOf(election.definition.questions, answers));
       if (outcome === "elsewhere") throw refused(409, "AlreadyIssued", "this vote was begun on another device");
       if (outcome === "sealed") this.#unsettled.set(ballot, given);
     }
@@ -266,9 +308,17 @@ export class Ballot {
       await this.#prepareResend(voter, id, whose);
       return voter.cast(id);
     });
-    const alreadyCast = this.#unsettled.get(ballot) !== given;
+    const stored = await store.load(id);
+    const alreadyCast = sealed ? !equal(stored.body, sealed.ballot) : this.#unsettled.get(ballot) !== given;
     this.#unsettled.delete(ballot);
-    return { ...recorded, alreadyCast };
+    return { ...recorded, alreadyCast, ...fingerprintIn(scheme, stored) };
+  }
+
+  /** @param {Election} shown @param {Voter} member @param {string} code */
+  async #voterFor(shown, member, code) {
+    const { Voter } = await loadVoting(shown);
+    const voter = new Voter(this.account, await this.#openLog(), await this.#storeOf(member), this.casts);
+    return Object.assign(voter, { member: member.id, code });
   }
 
   /**
@@ -445,6 +495,30 @@ function typedCode(typed) {
     throw refused(422, "UnknownCode", "this is not a voting code: check it for a typing mistake");
   }
 }
+
+/** @param {unknown} answers */
+function requireList(answers) {
+  if (answers && !Array.isArray(answers))
+    throw new RangeError("answers: give a list with one answer for each question");
+}
+
+/** Refuses before anything is sealed. @param {Election} shown @param {Voter} member @param {string} code */
+function requireOpen(shown, member, code) {
+  if (shown.status !== "open" || shown.after_restore === "paused") throw notOpen(shown);
+  if (member.key && !code) throw refused(403, "CodeNeeded", "this member needs the voting code");
+}
+
+/** @param {Election} shown */
+async function testsOf(shown) {
+  const { loadTests } = await loadVoting(shown);
+  if (loadTests) return loadTests();
+  throw new RangeError(
+    "this election's ballots have no fingerprint, and cannot be tested: only those of the mix-net can",
+  );
+}
+
+/** @param {import("../../schemes/interface.mjs").SchemeVoting} scheme @param {any} kept */
+const fingerprintIn = ({ fingerprintOf }, kept) => fingerprintOf && { fingerprint: fingerprintOf(kept) };
 
 /** @param {Election} election */
 function notOpen({ status }) {

@@ -86,14 +86,14 @@ export class SignedInVoter extends BaseVoter {
   /**
    * Seals the answers, one list a question. False if a ballot was sealed before, which stays as it is: it may have been
    * recorded.
-   * @param {string} id @param {(number | string)[][]} answers
+   * @param {string} id @param {(number | string)[][] | ReturnType<SignedInVoter["seal"]>} answers Or a sealed ballot.
    */
   fillIn(id, answers) {
     return alone(id, async () => {
       /** @type {Kept} */
       const kept = await this.secrets(id);
       if (kept.body) return false;
-      const { ballot, message } = this.seal(kept, idsOf(kept), answers);
+      const { ballot, message } = Array.isArray(answers) ? this.seal(kept, idsOf(kept), answers) : answers;
       const signature = this.code ? await (await loadVotingCode()).sign(this.code, message) : undefined;
       await this.store.save(id, { ...kept, body: ballot, signature });
       return true;

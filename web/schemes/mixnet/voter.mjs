@@ -22,24 +22,30 @@ import { encodePlaintext } from "./plaintext.mjs";
 /** @param {string} id */
 const bytesOf = (id) => /** @type {Uint8Array} */ (unbase64url(id));
 
+/** Checks both parts of the election's key, and adds them. Throws Untrusted. @param {string} id @param {any} definition */
+export async function electionKey(id, definition) {
+  const { mixnet, meeting, first_round: firstRound } = definition;
+  demand(mixnet, "the election has another ballot scheme");
+  const isOwnScope = mixnet.scope === (meeting?.id ?? hex(bytesOf(id)));
+  demand(isOwnScope || (firstRound && !meeting), "the trustees' key was made for another election");
+  const { key } = await checkKeys(bytesOf(id), definition).catch((error) => {
+    throw error instanceof MixError ? new Untrusted(`the election's key is wrong (${error.fault})`) : error;
+  });
+  return key;
+}
+
 export class Voter extends SignedInVoter {
   path = "mixnet/ballot";
 
   /**
-   * Also checks both parts of the election's key, and adds them.
+   * Also computes the election's key.
    * @param {string} id @param {import("#api").Schemas["ElectionView"]} [shown]
    */
   async believe(id, shown) {
     const election = await super.believe(id, shown);
     const { definition, weight = 0, group } = election;
-    const { mixnet, meeting, first_round: firstRound } = definition;
-    demand(mixnet, "the election has another ballot scheme");
-    const isOwnScope = mixnet.scope === (meeting?.id ?? hex(bytesOf(id)));
-    demand(isOwnScope || (firstRound && !meeting), "the trustees' key was made for another election");
-    const { key } = await checkKeys(bytesOf(id), definition).catch((error) => {
-      throw error instanceof MixError ? new Untrusted(`the election's key is wrong (${error.fault})`) : error;
-    });
-    const weightClass = findWeightClass(mixnet.classes, weight, group);
+    const key = await electionKey(id, definition);
+    const weightClass = findWeightClass(definition.mixnet.classes, weight, group);
     demand(weightClass >= 0, "the election has no class for the weight of this voter");
     return { ...election, key, weightClass };
   }

@@ -1,5 +1,6 @@
 """A voter's steps in the mix-net: check the keys, encrypt, sign, and compare the receipt."""
 
+import secrets
 from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache
 from typing import Any
@@ -7,20 +8,23 @@ from typing import Any
 from ....client.api import Api
 from ....client.log import Log
 from ....client.organiser import Organiser
-from ....client.scheme import NotReady, SignedInVoting
-from ....client.trust import Untrusted
+from ....client.scheme import NotReady, SignedInVoting, require_member
+from ....client.trust import Untrusted, doubting
 from ....client.vote import TrustedElection
 from ....ledger.format import receipt as receipts
 from ....ledger.format.base64url import b64, unb64
-from ....ledger.format.entry import decode_map
+from ....ledger.format.entry import Entry, decode_map
 from ....voting.counting import Choice
-from ....voting.cryptography.ed25519 import SigningKey
+from ....voting.cryptography.ed25519 import SigningKey, is_signed
 from ....voting.definitions.definition import Definition
+from ....voting.events import read_event
+from ....voting.uncast_ballot import UncastBallot
 from ....voting.write_in import in_normal_form
-from ..voting.ballots import BallotContext, cast_message, make_ballot
+from ..voting.ballots import BallotContext, cast_message
 from ..voting.casting import MixBallotCast
 from ..voting.definition import as_mixnet, mixnet_election
 from ..voting.embedding import pack_choice
+from ..voting.sealing import SEED_BYTES, seal
 from .key import Fingerprint, comparison, fingerprints, shown_attempt
 from .reader import input_names
 
@@ -55,10 +59,24 @@ class MixnetVoting(SignedInVoting):
         return fingerprints(keys)
 
     def make_ballot(self, election: TrustedElection, answers: Choice) -> bytes:
+        return self.seal(election, answers).release()
+
+    def seal(self, election: TrustedElection, answers: Choice) -> UncastBallot:
+        require_member(election)
         definition = as_mixnet(election.definition)
         context = BallotContext(election.eid, definition.keys(election.id).public_key, definition.mixnet.width)
         plaintext = pack_choice(definition.questions, in_normal_form(answers))
-        return make_ballot(context, election.voter, weight_class(election), plaintext)
+        return seal(context, election.voter, weight_class(election), plaintext, secrets.token_bytes(SEED_BYTES))
+
+    def recorded_ballot(self, election: TrustedElection, entry: Entry, key: SigningKey | None) -> bytes:
+        with doubting(f"entry {entry.index}"):
+            cast = read_event(entry)
+        expected = election.id, election.eid, election.voter
+        if not isinstance(cast, MixBallotCast) or (cast.election, cast.eid, cast.voter) != expected:
+            raise Untrusted(f"entry {entry.index} is not this member's ballot in this election")
+        if key and not is_signed(key.public, cast.signature or b"", self.signed_message(election.id, cast)):
+            raise Untrusted(f"the ballot in entry {entry.index} was not signed with this voting code")
+        return cast.ballot
 
     def cast_fields(self, election: TrustedElection, ballot: bytes, key: SigningKey | None) -> dict[str, Any]:
         position = weight_class(election)

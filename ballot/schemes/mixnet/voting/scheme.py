@@ -13,10 +13,11 @@ from ....voting.franchise import Franchise
 from ....voting.scheme import DraftSettings, Scheme
 from ....voting.state import Place, View, put
 from ....voting.trustee import threshold
-from . import casting, counting, enrolling  # noqa: F401 Importing a topic writes it into the book.
+from ....voting.uncast_ballot import CheckedTest
+from . import casting, counting, enrolling, sealing  # noqa: F401 Importing a topic writes it into the book.
 from . import tables as own
 from .ceremony import ENROLMENT_BYTES, Ceremony
-from .definition import MixnetDefinition, check_mixnet_fields, listed_trustees, with_keys
+from .definition import MixnetDefinition, check_mixnet_fields, listed_trustees, mixnet_election, with_keys
 from .ending import giving_up_rows, require_too_few_shares
 from .group import word
 from .key_making import attempt_rows, current_attempt
@@ -40,6 +41,7 @@ def _servers_point(definition: MixnetDefinition) -> bytes:
 class MixnetScheme(Scheme[MixnetDefinition]):
     definition = MixnetDefinition
     cast_kind = "MixBallotCast"
+    has_ballot_tests = True
     trustee_key_bytes = ENROLMENT_BYTES
     opening_has_key = True
     enrols_in_each_election = False
@@ -91,6 +93,13 @@ class MixnetScheme(Scheme[MixnetDefinition]):
 
     def records_ballot(self, receipt: Receipt, ballot: bytes) -> bool:
         return parse(receipt.header, receipt.public).fields.get("ballot") == ballot
+
+    def ballot_fingerprint(self, eid: bytes, ballot: bytes) -> str:
+        return sealing.ballot_fingerprint(eid, ballot)
+
+    def check_test(self, election: bytes, definition: bytes, text: str) -> CheckedTest:
+        opened = mixnet_election(election, definition)
+        return sealing.check_test(opened.context, opened.definition.questions, text)
 
 
 SCHEME = MixnetScheme()
