@@ -19,6 +19,7 @@ from tests.stories.people import Person, confirm, press, review, says, vote
 from tests.stories.server_operator import Operator
 from tests.stories.stage import Stage
 from tests.stories.trustees import Trustee, agree_to_count, fingerprint_on
+from tests.support.pages.ballot_tests import fingerprint
 from tests.support.pages.chair import look
 from tests.support.pages.codes import open_letters
 from tests.support.pages.editor import picture
@@ -140,14 +141,33 @@ class Society:
         async with voter.sitting("phone", self.letters[voter.email]) as page:
             await vote(page, BALLOTS[0])
 
+    async def a_sceptic_tests_her_ballot_and_finds_it_on_her_phone(self) -> None:
+        voter, letter = Person(self.stage, address(1)), self.letters[address(1)]
+        async with voter.sitting("laptop", letter) as laptop, voter.sitting("phone", letter) as phone:
+            await review(laptop, BALLOTS[1])
+            noted = await fingerprint(laptop)
+            await press(laptop, "Test this ballot (note the fingerprint first)")
+            await says(laptop, "This test is not your vote", "open your invitation and choose “Check a ballot test”")
+            await phone.get_by_role("link", name="Check a ballot test").click()
+            await phone.get_by_label("Or paste the text of the test").fill(await laptop.inner_text("code"))
+            await press(phone, "Check the test")
+            await says(phone, *BALLOTS[1], noted)
+            await press(phone, "Yes, both are right")
+            await press(laptop, "Back to my ballot")
+            noted = await fingerprint(laptop)
+            await press(laptop, "Cast my vote")
+            await says(laptop, "Your vote is recorded")
+            await press(phone, "Show my recorded fingerprint")
+            await says(phone, "Fingerprint of your recorded ballot", noted)
+
     async def others_vote(self) -> None:
         async def signed_in(member: int) -> Voter:
             voter = crowd.stranger(self.stage, address(member), self.letters[address(member)])
             await voter.account.sign_in(voting=True)
             return voter
 
-        others = [signed_in(member) for member in range(1, len(BALLOTS))]
-        await crowd.votes(self.stage, self.id, others, [[ballot] for ballot in BALLOTS[1:]])
+        others = [signed_in(member) for member in range(2, len(BALLOTS))]
+        await crowd.votes(self.stage, self.id, others, [[ballot] for ballot in BALLOTS[2:]])
 
     async def the_count_waits_for_the_annual_dinner(self) -> None:
         async with self.secretary.sitting("office", f"{self.console}#{self.id}/live") as page:
@@ -215,6 +235,7 @@ async def test_the_election_of_the_board(stage: Stage) -> None:
     society = Society(stage)
     await society.the_secretary_prepares_it_and_opens_it_during_one_call_with_the_trustees()
     await society.one_voters_phone_dies_at_cast_and_she_votes_on_another()
+    await society.a_sceptic_tests_her_ballot_and_finds_it_on_her_phone()
     await society.others_vote()
     await society.the_count_waits_for_the_annual_dinner()
     await society.the_operator_and_one_trustee_cannot_open_a_ballot()

@@ -14,6 +14,7 @@ LANGUAGES = sorted(path.name for path in MESSAGES.iterdir())
 VOTERS = (
     "common",
     "vote",
+    "ballot-test",
     "meeting",
     "nominate",
     "proxy",

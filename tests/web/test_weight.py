@@ -62,6 +62,8 @@ def test_a_vote_loads_at_most_240_kb(scheme: str) -> None:
     words = [WEB / "ui" / "messages" / "uk" / f"{area}.json" for area in ("common", "vote")]
     around = [BOOTH, RECOVERY, *linked("stylesheet"), *linked("icon"), *words]
     first = packed([*around, *reached(main, [STATIC])])
+    around.append(WEB / "ui" / "messages" / "uk" / "ballot-test.json")
+    assert WEB / "ui" / "vendor" / "qr.js" not in reached(main, [STATIC, LATER])
     whole = packed([*around, *reached(main, [STATIC, LATER], SCHEMES - {scheme})])
     usual = packed([*around, *reached(main, [STATIC, LATER], SELDOM | SCHEMES - {scheme})], "gzip")
     print(f"\nuntil a voter can begin: {first:,} bytes; all of the booth: {whole:,}; a usual vote by gzip: {usual:,}")
@@ -75,7 +77,7 @@ def test_a_meeting_loads_at_most_240_kb(scheme: str) -> None:
     words = [WEB / "ui" / "messages" / "uk" / f"{area}.json" for area in ("common", "vote", "meeting", "charts")]
     around = [page, RECOVERY, *linked("stylesheet", page), *linked("icon", page), *words]
     unused = SELDOM | SCHEMES - {scheme} | {"booth.mjs"}  # Only types name the booth.
-    unused |= {"holder.mjs"}
+    unused |= {"holder.mjs", "ballot-test.mjs"}
     unused |= set() if scheme == "open" else {"named-votes.mjs"}
     modules = reached(main, [STATIC, LATER], unused)
     usual = packed([*around, *modules])

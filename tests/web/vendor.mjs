@@ -16,7 +16,7 @@ function folder(name) {
 
 function licence(name) {
   const path = folder(name);
-  const file = [`${path}/LICENSE`, `${path}/LICENSE.txt`].find(existsSync);
+  const file = [`${path}/LICENSE-MIT`, `${path}/LICENSE`, `${path}/LICENSE.txt`].find(existsSync);
   return `// @ts-nocheck\n/*! ${name} ${lock[path].version}\n\n${read(file).trim()}\n*/\n`;
 }
 
@@ -40,6 +40,7 @@ const FILES = {
   "web/ui/vendor/saxen.js": partOf("saxen", 'export { decode, Parser } from "saxen";'),
   "web/ui/vendor/postal-mime.js": partOf("postal-mime", 'export { addressParser } from "postal-mime";'),
   "web/ui/vendor/lean-qr.js": licence("lean-qr") + read(`${folder("lean-qr")}/index.mjs`),
+  "web/ui/vendor/qr.js": partOf("qr", 'export { default as decodeQR } from "qr/decode.js";'),
   "web/ui/vendor/docx.js":
     licence("fflate") +
     licence("nanoid") +

@@ -43,6 +43,8 @@ export class Booth extends Paper {
   isIncluded = false;
   /** @type {import("./proxy.mjs").Proxies | null} Only in an election that allows them. */
   proxies = null;
+  /** @type {import("./testing.mjs").BallotTesting | null} Only where a ballot can be tested. */
+  testing = null;
   /** By scheme, which may be guessed wrongly until the voter may see the election. */
   #voters = new Map();
   /** All that the device keeps. `store` may be one member's part of it. */
@@ -53,13 +55,14 @@ export class Booth extends Paper {
   #memberStore = null;
 
   /**
-   * @param {{update: () => void, turn: () => void}} page
+   * @param {import("../ui/page.mjs").Page} page
    * @param {string} id The election's.
    * @param {string | undefined} code Of a private link: goes on with what another device began.
    * @param {() => void} startOver Asks anew who is there.
    */
   constructor(page, id, code, startOver) {
     super(page, id, startOver);
+    this.page = page;
     this.code = code;
     // Whoever has signed in here goes on after that reload: see `start`.
     addEventListener("beforerecovery", () => {
@@ -324,6 +327,12 @@ export class Booth extends Paper {
 
   async #loadScheme() {
     this.scheme = await (await loadProtocol()).loadVoting(this.shown, await this.#kept());
+    const { loadTests } = this.scheme;
+    if (loadTests && !this.testing) {
+      const testing = await (await import("./testing.mjs")).BallotTesting.open(this, loadTests);
+      this.testing ??= testing;
+      if (this.testing === testing) testing.begin();
+    }
     return this.scheme;
   }
 
@@ -487,7 +496,11 @@ export class Booth extends Paper {
       const read = await voter.withCorrections(election ?? this.#reserved, shown, { asMember: Boolean(election) });
       if (!isUnread(shown) || this.election !== election) continue;
       [this.election, this.#correctedAt] = [election && read, newestCorrection(shown)];
+      const withdrawnBefore = String(this.corrected?.withdrawn?.flat() ?? "");
       this.correct(read.corrected);
+      // Whoever has pressed "Cast my vote" casts the ballot that they saw, or is back at the questions.
+      if (!this.#isPressed && withdrawnBefore !== String(this.corrected?.withdrawn?.flat() ?? ""))
+        this.testing?.reseal();
     }
   }
 
@@ -550,14 +563,18 @@ export class Booth extends Paper {
       const voter = await this.voter();
       await this.#hearOfChanges();
       await this.#readCorrections();
+      await this.testing?.whenSealed();
       // If a marked candidate has withdrawn, or one stands again, the voter is back at the ballot.
       if (this.screen !== "review" || this.stopsForNotice(noticeSeen)) return;
       if (this.revealsLogin && !wasWarned) return;
+      const ballot = this.testing ? this.testing.release() : this.answers;
+      if (!ballot) return;
       this.#isCasting = true;
-      if (!(await this.seal(voter, this.election))) return this.signedIn();
+      if (!(await this.seal(voter, this.election, ballot))) return this.signedIn();
       await voter.dispatch?.(this.id); // On a slow phone, drawing the next screen would delay the ballot.
       this.send();
     });
+    if (this.#isCasting) this.testing?.reseal(); // If the review is still there, its ballot could not be stored.
     this.#isCasting = false;
     this.#isPressed = false;
   }
@@ -655,6 +672,8 @@ export class Booth extends Paper {
     const isBack = screen === this.screen;
     if (["recorded", "voted", "elsewhere"].includes(screen)) this.letter?.putAway();
     if (!isBack && ["choose", "review"].includes(screen)) history.pushState({ screen }, "");
+    this.screen = screen;
+    if (!isBack || screen !== "review") this.testing?.begin();
     super.show(screen);
   }
 
@@ -663,6 +682,7 @@ export class Booth extends Paper {
     const isOpen = this.isMarking && !this.isBusy;
     if (!isOpen || !["choose", "review"].includes(state?.screen)) return;
     this.screen = state.screen;
+    this.testing?.begin();
     this.page.turn();
   }
 }

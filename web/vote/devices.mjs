@@ -91,6 +91,7 @@ const voted = (booth, { ask, done, next }) => html`
   ${said(booth, booth.isOnPaper ? "vote.onpaper" : "vote.voted")}
   <div class="actions">${button(t(booth.shown?.status === "tallied" ? "vote.result" : "vote.see"), { kind: "main", onClick: done })} ${clearing(booth, { ask, next })}</div>
   <p role="status">${booth.isForgotten ? t("vote.forgotten") : ""}</p>
+  ${booth.testing?.recordedPart() ?? nothing}
 `;
 
 /** By the name that the booth knows a screen by. */

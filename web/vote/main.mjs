@@ -85,11 +85,13 @@ function askAgain() {
 function view() {
   if (booth === null) return shortAddress?.view() ?? SCREENS.loading();
   describe();
+  if (booth.testing?.isShowingTest) return booth.testing.testScreen();
   const act = { ask, done, signIn, other: startOver, next: () => location.reload() };
   const screen = { ...SCREENS, ...booth.kit?.SCREENS }[booth.screen](booth, act);
   const shown = namesVoter() ? html`${booth.kit.memberLine(booth)} ${screen}` : screen;
   const isDone = ["recorded", "voted"].includes(booth.screen);
-  return html`${proxyRequests()} ${shown} ${lostReceipts()} ${isDone ? dialogs() : ownProxies()}`;
+  return html`${proxyRequests()} ${shown} ${lostReceipts()} ${isDone ? dialogs() : ownProxies()}
+    ${booth.testing?.checkerLink() ?? nothing}`;
 }
 
 function lostReceipts() {

@@ -139,7 +139,7 @@ function review(booth, { stays = !booth.canHandOver }) {
       ${button(t("vote.cast"), { kind: "main", busy: booth.isBusy, onClick: () => booth.cast() })}
       ${stays ? nothing : linkButton(booth)}
     </div>
-    ${booth.link?.view() ?? nothing}
+    ${booth.link?.view() ?? booth.testing?.reviewPart() ?? nothing}
   `;
 }
 
@@ -157,7 +157,7 @@ const volatile = (booth, stays) => html`
 `;
 
 /** What was marked, in words; ranks as a numbered list. */
-function answer(asked, marks, seed = "", withdrawn = []) {
+export function answer(asked, marks, seed = "", withdrawn = []) {
   const question = worded(asked);
   const name = (mark) => asWritten(answers.nameOf(question, mark));
   const form = answers.formOf(question);

@@ -251,8 +251,8 @@ export class Paper {
   }
 
   /** Reserves the vote and seals what is marked. False if only another device can finish it. */
-  async seal(voter, election) {
-    const outcome = await this.kit.sealBallot(voter, this.id, election, this.answers);
+  async seal(voter, election, answers = this.answers) {
+    const outcome = await this.kit.sealBallot(voter, this.id, election, answers);
     if (outcome === "elsewhere") return false;
     this.wasSealed = outcome === "earlier";
     this.forgetChoices();

@@ -76,6 +76,7 @@ function recorded(booth, { ask, done, next }) {
       ${clearing(booth, { ask, next })}
     </div>
     <p role="status">${booth.isForgotten ? t("vote.forgotten") : ""}</p>
+    ${booth.testing?.recordedPart() ?? nothing}
   `;
 }
 
