@@ -19,7 +19,7 @@ from .audit.run import NoSuchElection
 from .events.reader import EventReader
 from .export.records import Record
 from .export.source import open_source
-from .options import Pin, accept_option, as_json, genesis_option, read_election
+from .options import ElectionCommand, Pin, accept_option, as_json, genesis_option, read_election
 from .reading import email_option, failures, login
 from .terminal import say
 
@@ -39,7 +39,7 @@ def _read_fingerprint(context: click.Context, parameter: click.Parameter, value:
     return "-".join(re.findall("....", characters))
 
 
-@click.command("test")
+@click.command("test", cls=ElectionCommand)
 @click.argument("election", callback=read_election)
 @click.argument("file", type=click.File(encoding="utf-8-sig", errors="replace"))
 @click.option("--export", "source", required=True, help="The public log (file, folder or server).")

@@ -7,9 +7,11 @@ from typing import Self
 import click
 
 from ..client.links import election_in, linked_id
+from ..ledger.format.base64url import unb64
 from ..ledger.format.entry import EntryError, decode_map
 from ..ledger.format.frame import frame
 from ..ledger.format.receipt import ReceiptError
+from ..voting.readable import ELECTION_ID_BYTES
 from .receipt import pinned
 
 existing_file = click.Path(exists=True, dir_okay=False, path_type=Path)
@@ -58,6 +60,24 @@ def read_election(context: click.Context, parameter: click.Parameter, value: str
         return b"" if value is None else election_in(value)
     except ValueError as error:
         raise click.BadParameter(str(error)) from error
+
+
+class ElectionCommand(click.Command):
+    """A command whose argument is an election's id. One id in 64 begins with a hyphen, and is not an option."""
+
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        # Behind a space it keeps its place among the arguments.
+        left = super().parse_args(ctx, [f" {one}" if _begins_with_a_hyphen(one) else one for one in args])
+        if isinstance(election := ctx.params.get("election"), str):
+            ctx.params["election"] = election.lstrip()
+        return left
+
+
+def _begins_with_a_hyphen(text: str) -> bool:
+    try:
+        return text.startswith("-") and len(unb64(text)) == ELECTION_ID_BYTES
+    except ValueError:
+        return False
 
 
 def linked_election(source: str) -> bytes:

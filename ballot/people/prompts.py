@@ -14,13 +14,11 @@ from ..client.account import Account
 from ..client.api import Api, Connections, NoAnswer, Refused
 from ..client.trust import Untrusted, UpdateNeeded
 from ..errors import in_one_line
-from ..ledger.format.base64url import unb64
 from ..replay import terminal
+from ..replay.options import ElectionCommand as ElectionCommand
 from ..replay.options import read_election
 from ..replay.terminal import say
 from ..voting.harmless import plain
-
-ELECTION_BYTES = 16
 
 T = TypeVar("T")
 Command = TypeVar("Command", bound=Callable[..., Any])
@@ -57,24 +55,6 @@ def with_options(*options: Callable[[Command], Command]) -> Callable[[Command], 
 
 election_argument = click.argument("election", callback=read_election)
 meeting_argument = click.argument("meeting", callback=read_election)
-
-
-class ElectionCommand(click.Command):
-    """A command whose argument is an election's id. One id in 64 begins with a hyphen, and is not an option."""
-
-    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        # Behind a space it keeps its place among the arguments.
-        left = super().parse_args(ctx, [f" {one}" if _begins_with_a_hyphen(one) else one for one in args])
-        if isinstance(election := ctx.params.get("election"), str):
-            ctx.params["election"] = election.lstrip()
-        return left
-
-
-def _begins_with_a_hyphen(text: str) -> bool:
-    try:
-        return text.startswith("-") and len(unb64(text)) == ELECTION_BYTES
-    except ValueError:
-        return False
 
 
 def tell(text: str) -> None:

@@ -184,7 +184,7 @@ async def test_the_roll_and_the_attestations_are_read_in_order(connection: Conne
     assert await franchises.voted(connection, OPEN) == {(1, ""): 1}
     assert await franchises.on_roll(connection, OPEN) == {(1, ""): 1, (3, ""): 1}
     assert await franchises.voted(connection, DRAFT) == {}
-    assert await electors(connection, OPEN, ANN) == [Elector(b"ann here", 1, "", True, None)]
+    assert await electors(connection, OPEN, ANN) == [Elector(b"ann here", 1, "", True, None, voted_at=4)]
     assert await electors(connection, OPEN, BOB) == [Elector(b"bob here", 3, "", False, None)]
     assert await electors(connection, DRAFT, ANN) == []
 

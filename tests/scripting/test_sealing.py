@@ -28,9 +28,15 @@ def replay(*arguments, text=None):
     return CliRunner().invoke(main, ["replay", *arguments], input=text)
 
 
-def check(town, election, text, *options):
-    link = f"{town.cluster.nodes[0].url}/vote/#{election}"
-    return replay("test", link, "-", "--export", town.cluster.nodes[0].url, *options, text=text)
+def exported(town, folder):
+    """Saves the log once a checkpoint covers all that has happened."""
+    town.run(town.all_applied())
+    (folder / "export").write_bytes(town.run(town.export()))
+    return str(folder / "export")
+
+
+def check(export, election, text, *options):
+    return replay("test", election, "-", "--export", export, *options, text=text)
 
 
 def test_a_ballot_is_either_tested_or_cast(town, tmp_path):
@@ -53,16 +59,17 @@ def test_a_ballot_is_either_tested_or_cast(town, tmp_path):
     with pytest.raises(Refused, match="AlreadyIssued"):
         elsewhere.seal(lunch, ["Apple"]).cast()
 
+    export = exported(town, tmp_path)
     (tmp_path / "receipt").write_text(vote.receipt)
-    confirmed = replay("receipt", str(tmp_path / "receipt"), "--export", town.cluster.nodes[0].url, "--json")
+    confirmed = replay("receipt", str(tmp_path / "receipt"), "--export", export, "--json")
     assert json.loads(confirmed.stdout)["fingerprint"] == sealed.fingerprint
     expected = {"fingerprint": tested.fingerprint, "answers": [[FRUIT["options"].index("Pear")]]}
     for noted, status in [(tested.fingerprint.lower().replace("-", " "), 0), (sealed.fingerprint, 1)]:
-        checked = check(town, lunch, f" {text[:50]}\n{text[50:]}\n", "--fingerprint", noted, "--json")
+        checked = check(export, lunch, f" {text[:50]}\n{text[50:]}\n", "--fingerprint", noted, "--json")
         assert (checked.exit_code, json.loads(checked.stdout)) == (status, expected)
-    words = check(town, lunch, text).stdout
+    words = check(export, lunch, text).stdout
     assert "Pear" in words and tested.fingerprint in words
-    assert check(town, lunch, text, "--fingerprint", tested.fingerprint[:19]).exit_code == 2
+    assert check(export, lunch, text, "--fingerprint", tested.fingerprint[:19]).exit_code == 2
 
 
 def test_what_cannot_be_tested_is_refused_with_its_cause(town, tmp_path):
@@ -70,13 +77,14 @@ def test_what_cannot_be_tested_is_refused_with_its_cause(town, tmp_path):
     lunch, other, blind = open_for(town, [address]), open_for(town, [address]), open_lunch(organiser(town), [address])
     ada = member(town, address, tmp_path)
     text = ada.seal(lunch, ["Pear"]).test()
+    export = exported(town, tmp_path)
     for election, given, status, cause in [
         (other, text, 1, "OtherElection"),
         (lunch, text[:60], 1, "MalformedTest"),
         (blind, text, 1, "NoTests"),
         (b64(bytes(16)), text, 3, "no opening"),
     ]:
-        checked = check(town, election, given)
+        checked = check(export, election, given)
         assert checked.exit_code == status and cause in checked.output
     for call in (lambda: ada.seal(blind, ["Pear"]), lambda: ada.recorded(blind)):
         with pytest.raises(ValueError, match="only those of the mix-net"):

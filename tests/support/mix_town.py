@@ -30,7 +30,7 @@ async def make_keys(town, trustees):
     api.index = max(api.index, *(trustee.account.api.index for trustee in trustees))
 
 
-async def open_mixnet(town, emails, questions=(FRUIT,), n=3, title="", **more):
+async def open_mixnet(town, emails, questions=(FRUIT,), n=3, title="", **more) -> tuple[bytes, list[MixTrustee]]:
     """An open election and its trustees, more than half of whom are needed."""
     election = await town.organiser.draft(title or f"Election {next(town.numbers)}", questions, scheme="mixnet", **more)
     await town.organiser.upload_roll(election, emails)

@@ -205,7 +205,7 @@ async def test_a_node_cannot_pass_off_the_ballot_of_another_member(polls):
         await checker.tap("text=Show my recorded fingerprint")
         await sign_in(checker, polls.town, email)
         await checker.wait_for_selector("text=No online ballot is recorded")
-        await checker.route(f"**/api/elections/{b64(polls.id)}", lie)
+        await checker.route(f"**/api/elections/{b64(polls.id)}?*", lie)
         await checker.tap("text=Look again")
         await expect(checker.locator("[role=alert]")).to_contain_text("is not this member's ballot")
 

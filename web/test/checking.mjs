@@ -135,7 +135,7 @@ export class Checking extends Work {
   async #findRecorded() {
     if (!this.#election) return;
     const { log, tests } = this.#election;
-    const shown = await api.get(`/api/elections/${this.id}`);
+    const shown = await api.get(`/api/elections/${this.id}?consistency=linearizable`);
     const ballots = [];
     for (const member of (shown.voters ?? []).filter(({ represented }) => !represented)) {
       const recorded = await tests.recorded(log, shown, member, api.keep.load()?.code ?? "");

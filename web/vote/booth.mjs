@@ -322,7 +322,7 @@ export class Booth extends Paper {
     (await this.#loadScheme()).prepare();
     const voter = await this.voter();
     // Where strangers may see the election, its proof is here before they are voters.
-    if (this.shown?.opened_at) await voter.log.entry(this.shown.opened_at);
+    if (this.shown?.definition && this.shown.opened_at) await voter.log.entry(this.shown.opened_at);
   }
 
   async #loadScheme() {

@@ -73,7 +73,7 @@ export class BallotTesting {
   async #provenFingerprint() {
     if (!api.user) return undefined;
     const { log, member: id, code } = await this.#booth.voter();
-    const shown = await api.get(`/api/elections/${/** @type {string} */ (this.#booth.id)}`);
+    const shown = await api.get(`/api/elections/${/** @type {string} */ (this.#booth.id)}?consistency=linearizable`);
     const voters = shown.voters ?? [];
     const member = id ? voters.find((voter) => voter.id === id) : voters.find((voter) => !voter.as_proxy);
     return member && (await this.#tests.recorded(log, shown, member, code))?.fingerprint;

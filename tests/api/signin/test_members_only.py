@@ -38,7 +38,9 @@ SPELLINGS = [SECRET, SECRET.encode().hex(), *(b64(SECRET[skip:][:12].encode()) f
 SIGN_IN = {"way", "fingerprint"}
 DATES = {"opens_at", "closes_at", "count_waits", "counts_at", "count_waits_for", "date_changes"}
 FOR_OUTSIDERS = {
-    "/api/elections/{election}/sign-in": SIGN_IN | DATES | {"status", "eid", "replaced_by", "organiser_key", "proxies"},
+    "/api/elections/{election}/sign-in": SIGN_IN
+    | DATES
+    | {"status", "eid", "replaced_by", "organiser_key", "proxies", "scheme"},
     "/api/meetings/{election}/sign-in": SIGN_IN | {"state", "opens_at", "adjourned_at"},
     "/api/nominations/{election}/call": SIGN_IN | {"status", "period", "replaced_by", "unopposed"},
     "/api/elections/{election}/proxy": {"election", "most"},

@@ -262,7 +262,10 @@ export class Ballot {
    * @param {ElectionName} id @param {Whose} [whose] @returns {Promise<Recorded | null>}
    */
   async recorded(id, whose = {}) {
-    const { shown, member, code } = await this.#find(idOf(id), whose);
+    id = idOf(id);
+    // Another device may have cast the ballot just now, at another node.
+    const path = /** @type {const} */ (`/api/elections/${id}?consistency=linearizable`);
+    const { shown, member, code } = await this.#find(id, whose, this.user ? await this.account.get(path) : undefined);
     const tests = await testsOf(shown);
     const log = await this.#openLog();
     const recorded = await tests.recorded(log, shown, member, code);
