@@ -27,7 +27,7 @@ from ..views.corrections import CorrectionView
 from .counts import own_count, round_number, seating_recount, seating_report
 from .people import exclusion_table
 from .record import MinutesRecord, VoteRecord
-from .secrecy import exposure_of, secrecy_sentence, slips_in
+from .secrecy import exposure_of, is_show_of_hands, secrecy_sentence, slips_in
 
 HAND_OVERS = ("handed_over", "passed_on")
 
@@ -90,12 +90,16 @@ class VoteWriter:
             yield words("minutes.unfinished", count=results.accounting.silent)
 
     def secrecy(self, vote: VoteRecord) -> str:
+        """Says how secret a vote was, and why, for minutes that cover only its election."""
         words, results = self.words, vote.results
-        if vote.election.meeting:
-            return secrecy_sentence(words, vote) or ("" if self.record.meeting else words("minutes.secret"))
+        if is_show_of_hands(vote):
+            return words("minutes.hands")
         if is_named_vote(vote.election.scheme):
             return words("minutes.named")
-        ballots = results.accounting.cast + results.accounting.on_paper
+        has_hands = vote.election.meeting and results.accounting.on_paper > slips_in(vote)
+        key = "minutes.secret.hands" if has_hands else "minutes.secret"
+        offline = slips_in(vote) if vote.election.meeting else results.accounting.on_paper
+        ballots = results.accounting.cast + offline
         few, alone = (min(count, ballots) for count in exposure_of(vote))  # Those include unfinished votes.
         exposed = {
             "minutes.alone": alone,
@@ -103,9 +107,11 @@ class VoteWriter:
             "minutes.paper.exposed": results.paper.exposed if results.paper else 0,
         }
         exceptions = [words(cause, count=count) for cause, count in exposed.items() if count]
-        if 0 < ballots <= sum(exposed.values()):
-            return " ".join(exceptions)
-        key = "minutes.secret.form" if exceptions or results.poll.exposed_by_reentry else "minutes.secret"
+        is_nobodys_secret = 0 < ballots <= sum(exposed.values())
+        if key == "minutes.secret" and (exceptions or results.poll.exposed_by_reentry):
+            key = "minutes.secret.form"
+        if is_nobodys_secret:
+            return " ".join([words("minutes.hands.open"), *exceptions] if key == "minutes.secret.hands" else exceptions)
         return " ".join([words(key), *exceptions])
 
     def circumstances(self, vote: VoteRecord) -> Iterator[Block]:
@@ -115,7 +121,7 @@ class VoteWriter:
             sentences = [self.period(vote)]
         elif self.record.meeting:
             sentences = [
-                self.secrecy(vote),
+                secrecy_sentence(words, vote),
                 words("minutes.took_part", share=self.took_part(vote)),
                 self._quorate(vote) or self._why_unbound(vote),
             ]
