@@ -24,6 +24,7 @@ from ..services import Services, derive_id
 from ..signin.permissions import own_election
 from ..views.erasure import known_tags, voters_refusal
 from .accounts import Accounts
+from .proxies import offers_in
 from .scheme import actions_of
 
 log = logging.getLogger("ballot.auth")
@@ -59,6 +60,8 @@ async def _erase_now(services: Services, req: Request, tags: list[bytes], by: by
     plan = await carry_out(
         lambda: services.ask(plan_for_person, services.private, person, system_time_us()), services.record
     )
+    for election in person.elections:
+        await offers_in(services, election).erase(person.ids)
     for tag in tags:
         await _erase_tag(services, tag, derive_id(req, by, tag.hex()))
     await services.ask(_committee_mail(services).ask_about_mentions, plan)
@@ -83,6 +86,8 @@ async def erase_voters(services: Services, user: bytes, election: bytes) -> None
     if refused := await services.ask(voters_refusal, user, election, related):
         raise refused
     await carry_out(lambda: services.ask(plan_for_voters, services.private, related), services.record)
+    for erased in related.ids:
+        await offers_in(services, erased).erase_all()
     for person, due_us in (await services.ask(requests_to_renew, services.private, related.ids)).items():
         await services.record(c.AskErasure(secrets.token_bytes(16), person, due_us))
     if (await services.record(EraseVoters(secrets.token_bytes(16), election, user))).new:

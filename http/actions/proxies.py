@@ -72,10 +72,14 @@ def signed_by(place: ProxyPlace, signer: bytes, signature: Signature) -> tuple[b
     return (signer, unb64(signature)) if signer and signature else (b"", b"")
 
 
-def offers_at(services: Services, place: ProxyPlace) -> Offers:
+def offers_in(services: Services, election: bytes) -> Offers:
     """They are kept with the logins, which outlast a restart of a host."""
     deps = services.deps
-    return Offers(deps.logins or deps.redis, deps.vault, place.row.election)
+    return Offers(deps.logins or deps.redis, deps.vault, election)
+
+
+def offers_at(services: Services, place: ProxyPlace) -> Offers:
+    return offers_in(services, place.row.election)
 
 
 async def waiting_offers(services: Services, place: ProxyPlace, of: Collection[bytes] | None = None) -> list[Offer]:

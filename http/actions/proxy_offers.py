@@ -5,7 +5,7 @@ address stays out of the log until the holder accepts it. Until then it is in Re
 The member's answers wait inside the offer, so they reach no other holder, and end with it.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import Literal, TypeVar
 
@@ -113,6 +113,14 @@ class Offers:
         """Replaces the form of this very offer. Tells whether it was still there."""
         changed = replace(offer, packed_form=msgspec.msgpack.encode(form) if form else b"")
         return await self._swap(offer, self._sealed(changed)) is not None
+
+    async def erase(self, voters: Collection[bytes]) -> None:
+        """Removes these members' offers, whether they wait or have ended."""
+        for name in (self._name, self._ended_name) if voters else ():
+            await self._redis.hdel(name, *(voter.hex() for voter in voters))
+
+    async def erase_all(self) -> None:
+        await self._redis.delete(self._name, self._ended_name)
 
     async def _swap(self, offer: Offer, successor: bytes) -> Offer | None:
         """Returns what was stored under the offer's id, if anything."""

@@ -4,11 +4,14 @@ from dataclasses import dataclass
 from unittest.mock import patch
 
 import pytest
+from redis.asyncio import Redis
 
 from ballot.client.api import Refused
 from ballot.http.actions import own_offers, own_proxies
+from ballot.http.actions.proxy_offers import Offers
 from ballot.http.plumbing import problems
 from ballot.ledger.format.base64url import b64, unb64
+from tests.support.api.erasure import erase
 from tests.support.contest_ballots import ballot
 from tests.support.directions import answer_to, asking, contests, marking, motions
 from tests.support.holders import Assembly, Owner
@@ -165,3 +168,20 @@ async def test_no_answers_wait_while_a_node_could_lose_them(town):
     offer = await flats.offer(flats.bo)
     with patch.object(own_offers, "FORMS_SINCE", 1000):
         assert await flats.refusal(flats.ada, "PUT", f"{offer}/directions", await flats.form()) == "UpgradeNeeded"
+
+
+@pytest.mark.parametrize("erased", ["member", "everybody"])
+async def test_an_erasure_takes_the_waiting_answers_with_it(town, erased):
+    flats = await neighbours(town)
+    await flats.offer(flats.bo, await flats.form())
+    await flats.ask(flats.cy, "POST", "", {"holder": flats.bo.email})
+    await flats.assembly.chair.begin()
+    await flats.assembly.chair.end()
+    if erased == "member":
+        await erase(town, flats.ada.email)
+    else:
+        await flats.assembly.ask("POST", f"/elections/{flats.assembly.id}/erasure", {})
+    settings = town.cluster.nodes[0].settings
+    async with Redis.from_url(settings.redis_url) as redis:
+        offers = await Offers(redis, settings.vault(), flats.assembly.chair.meeting).all()
+    assert [b64(offer.voter) for offer in offers] == ([flats.cy.id] if erased == "member" else [])
