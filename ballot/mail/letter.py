@@ -41,6 +41,7 @@ Kind = Literal[
     "holder_named",
     "proxy_offered",
     "proxy_given",
+    "proxy_declined",
     "proxy_instructed",
     "proxy_held",
     "proxy_used",

@@ -220,11 +220,14 @@ async def accept_offer(services: Services, req: Request, user: bytes, election: 
 async def decline_offer(services: Services, req: Request, user: bytes, election: bytes, offer: bytes) -> None:
     place = await place_of_member(services, user, election)
     own = await own_member_ids(services, req, place, user)
-    found = (await own_offers(services, place, own)).named(offer)
+    known = await own_offers(services, place, own)
+    found = known.named(offer)
     if found is None or not await offers_at(services, place).end(
         found, "withdrawn" if found.voter in own else "declined"
     ):
         raise no_offer()
+    if found.voter not in own and found in known.waiting:
+        await ProxyMail(services, place.row, place.draft).declined(found.voter)
 
 
 async def decline_proxy(
@@ -237,7 +240,8 @@ async def decline_proxy(
     if held is None:
         raise Refused("UnknownProxy", "you hold no proxy of this member")
     signed = signed_by(place, await signer_for(services, place, held.holder), signature)
-    await services.record(c.TakeProxyBack(*place.named, voter, held.holder, *signed))
+    if (await services.record(c.TakeProxyBack(*place.named, voter, held.holder, *signed))).new and voter not in own:
+        await ProxyMail(services, place.row, place.draft).declined(voter)
 
 
 async def _is_agreed(connection: Connection, place: ProxyPlace, proxy: proxies.ProxyRow) -> bool:

@@ -1,4 +1,4 @@
-"""Tells members of a proxy that was offered or recorded, and asks the named holder to agree.
+"""Tells members of a proxy that was offered, recorded or declined, and asks the named holder to agree.
 
 A mail names nobody whom its reader's page does not name. Like an offer, it is not in the log.
 """
@@ -39,6 +39,9 @@ class ProxyMail:
 
     async def accepted(self, voter: bytes, holder: bytes) -> None:
         await self._send("proxy_given", voter, holder)
+
+    async def declined(self, voter: bytes) -> None:
+        await self._send("proxy_declined", voter)
 
     async def recorded(self, voter: bytes, holder: bytes, *, names_holder: bool) -> None:
         """Anybody can give a proxy to an id from the log, and must not learn from the mail whose it is."""

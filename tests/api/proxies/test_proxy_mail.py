@@ -69,3 +69,22 @@ async def test_the_request_and_the_confirmation_sign_their_readers_in(town):
     member = await link_login(town, await mailed_link(town, meeting, ann.account.email, "Your proxy is recorded"))
     [proxy] = (await proxies.own())["proxies"]
     assert (b64(member.id), b64(holder.id)) == (proxy["member"]["id"], proxy["holder"]["id"])
+
+
+@pytest.mark.parametrize("was_accepted", [False, True])
+async def test_the_member_hears_that_nobody_votes_for_her(town, was_accepted):
+    meeting = (await town.organiser.call_meeting("Owners", proxies=1)).meeting
+    ann, bob = await listed(town, meeting, 2)
+    await ann.proxies(meeting).give("2")
+    [withdrawn] = (await ann.proxies(meeting).own())["offers"]
+    await ann.proxies(meeting).decline_offer(withdrawn["id"])
+    if was_accepted:
+        await agree(town, meeting, ann, bob, "2")
+        [proxy] = (await bob.proxies(meeting).own())["proxies"]
+        await bob.proxies(meeting).decline(proxy["member"]["id"])
+    else:
+        await ann.proxies(meeting).give("2")
+        [offer] = (await bob.proxies(meeting).own())["offers"]
+        await bob.proxies(meeting).decline_offer(offer["id"])
+    text = await only_mail(town, ann, "Your proxy was declined")
+    assert "Nobody votes for you" in text and f"/meeting/#{b64(meeting)}" in text
