@@ -11,6 +11,7 @@ from ballot.ledger.format.base64url import b64
 from ballot.lists.members import RollMember
 from ballot.voting import codes
 from tests.stories.people import press, says
+from tests.support.api.proxies import agree, listed
 from tests.support.contest_ballots import ballot
 from tests.support.holders import Assembly, Owner
 from tests.support.links import mailed_link
@@ -238,6 +239,38 @@ async def test_answers_wait_for_a_neighbour_whom_the_committee_has_confirmed(pag
         await look(holder, "neighbour-confirmed")
         await press(holder, "Accept the proxy")
         await expect(holder.locator(".proxy-held dd")).to_have_text(["No"])
+
+
+async def test_a_confirmed_neighbour_is_asked_to_accept_before_he_casts_the_ballot(pages):
+    ada, bo = Owner("Ada"), Owner("Bo")
+    assembly = await Assembly.planned(pages.town, bo, [ada])
+    vote = await assembly.chair.add_vote({"questions": [ROOF]})
+    async with phone_of(pages, assembly, ada) as phone:
+        await give(phone, bo.email)
+        await answer(phone, "roof", "No")
+        await press(phone, "Save the instructions")
+        await says(phone, "Bo sees them only after accepting")
+    await assembly.organiser.proxies(assembly.chair.meeting).record(ada.id, bo.id)
+    await assembly.chair.begin()
+    await assembly.arrive(bo)
+    await assembly.open(vote)
+    async with phone_of(pages, assembly, bo) as holder:
+        await says(holder, "Review", "Accept it to see how the member wants you to vote")
+        await look(holder, "neighbour-confirmed-at-the-vote")
+        await press(holder, "Accept the proxy")
+        await says(holder, "Ballots with members’ answers")
+        await expect(holder.locator(".proxy-request")).to_have_count(0)
+
+
+async def test_the_holders_number_stays_out_of_the_forms_sentences(pages):
+    town = pages.town
+    chair = await town.organiser.call_meeting("Owners", proxies=1, personal_links=True)
+    ada, bo = await listed(town, chair.meeting, 2)
+    await chair.add_vote({"questions": [ROOF]})
+    await agree(town, chair.meeting, ada, bo, "2")
+    link = await mailed_link(town, chair.meeting, ada.account.email, "Your proxy is recorded")
+    async with pages.at(f"/meeting/#{link.partition('#')[2]}", "phone") as phone:
+        await says(phone, "You have given your proxy to Member 2 · 2", "As Member 2 sees fit")
 
 
 async def test_the_form_says_for_which_of_two_flats_it_is(pages):

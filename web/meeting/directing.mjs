@@ -34,6 +34,9 @@ import {
 const isSamePerson = (first, second) =>
   first.id && second.id ? first.id === second.id : labelOf(first) === labelOf(second);
 
+/** Names a holder within a sentence, where her number would be misread. @param {Person} holder */
+const shortLabel = (holder) => holder.name || labelOf(holder);
+
 const STATE_TAGS = { applies: "", advice: "directions.earlier", gone: "directions.gone" };
 
 export class Directing {
@@ -128,7 +131,7 @@ export class Directing {
     const { proxies } = this;
     const naming = proxies.namedHolder;
     if (!naming?.agreed || naming.member.id === member.id || proxies.owner.present?.[member.id]) return nothing;
-    const holder = { id: naming.member.id, name: labelOf(naming.member) };
+    const holder = { id: naming.member.id, name: shortLabel(naming.member) };
     const name = asWritten(holder.name);
     const title = parts("directions.give", { name });
     /** @param {Event} event */
@@ -159,7 +162,7 @@ export class Directing {
     const mandate = this.#mandateOf(member.id);
     if (!mandate) return nothing;
     const form = this.#form(member);
-    const parties = { member, holder: { id: mandate.holder.id ?? "", name: labelOf(mandate.holder) } };
+    const parties = { member, holder: { id: mandate.holder.id ?? "", name: shortLabel(mandate.holder) } };
     const isUnfolded = this.#unfolded.has(member.id);
     /** @param {Event} event */
     const onSubmit = (event) => {

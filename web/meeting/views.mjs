@@ -24,11 +24,12 @@ export function seatView(seat) {
   const unsigned = seat.isUnsigned ? notice({ kind: "warn", text: t("meeting.unsigned") }) : nothing;
   const lost = round?.isOpen ? round.lostProxies.map((member) => notice({ text: round.lostProxy(member) })) : nothing;
   if (round?.batch) return html`${round.batch.view()} ${offline} ${lost}`;
+  const requests = slip?.screen === "sending" ? nothing : seat.proxies?.confirmedRequests();
   if (round?.showsDirected)
-    return html`${unsigned} ${round.holder.view()} <div class="below">${offline} ${lost} ${others(round)}</div>`;
+    return html`${requests} ${unsigned} ${round.holder.view()} <div class="below">${offline} ${lost} ${others(round)}</div>`;
   // Below a ballot, so that no choice moves under a finger.
   if (slip)
-    return html`${ballot(slip)} <div class="below">${sameForAll(round)} ${offline} ${unsigned} ${lost} ${others(round)}</div>`;
+    return html`${requests} ${ballot(slip)} <div class="below">${sameForAll(round)} ${offline} ${unsigned} ${lost} ${others(round)}</div>`;
   const isWaiting = phaseOf(known.meeting) === "running" && !round?.isUndecided;
   const { isHere } = seat;
   const presence = phaseOf(known.meeting) === "running" ? attendance(seat) : nothing;

@@ -203,27 +203,33 @@ export class Proxies extends Work {
 
   /** The offers that wait for an answer: from and to this own member, or any. A voting page has them on top. */
   requests(member = "") {
-    /** @param {Schemas["OfferView"]} offer */
-    const card = ({ id, member: giver, confirmed }) => {
-      const path = `${this.path}/offers/${id}`;
-      const accept = () => this.act(id, () => api.post(path, {}), "proxy.accept.refused");
-      const decline = () => this.act(id, () => api.delete(path));
-      return html`<section class="card proxy-request">
-        <p><strong>${parts("proxy.asks", { name: asWritten(labelOf(giver)) })}</strong></p>
-        <p>${t(confirmed ? "proxy.asks.answers" : "proxy.asks.text")}</p>
-        ${this.problemAt(id)}
-        <div class="actions">
-          ${button(t("proxy.accept"), { busy: this.busy, onClick: accept })}
-          ${confirmed ? nothing : button(t("proxy.decline"), { kind: "quiet", busy: this.busy, onClick: decline })}
-        </div>
-      </section>`;
-    };
     /** @param {Schemas["OfferedMember"]} member */
     const isOwn = ({ id }) => id && [id, ""].includes(member);
     /** @param {Schemas["OfferView"]} offer */
     const either = (offer) =>
-      isOwn(offer.holder) ? card(offer) : isOwn(offer.member) && !offer.confirmed ? this.#offered(offer) : nothing;
+      isOwn(offer.holder) ? this.#request(offer) : isOwn(offer.member) && !offer.confirmed ? this.#offered(offer) : nothing;
     return this.#shown.offers.map(either);
+  }
+
+  /** Asks the holder to accept those of her proxies whose answers she cannot see yet. */
+  confirmedRequests() {
+    return this.#shown.offers.filter(({ confirmed, holder }) => confirmed && holder.id).map((offer) => this.#request(offer));
+  }
+
+  /** @param {Schemas["OfferView"]} offer */
+  #request({ id, member: giver, confirmed }) {
+    const path = `${this.path}/offers/${id}`;
+    const accept = () => this.act(id, () => api.post(path, {}), "proxy.accept.refused");
+    const decline = () => this.act(id, () => api.delete(path));
+    return html`<section class="card proxy-request">
+      <p><strong>${parts("proxy.asks", { name: asWritten(labelOf(giver)) })}</strong></p>
+      <p>${t(confirmed ? "proxy.asks.answers" : "proxy.asks.text")}</p>
+      ${this.problemAt(id)}
+      <div class="actions">
+        ${button(t("proxy.accept"), { busy: this.busy, onClick: accept })}
+        ${confirmed ? nothing : button(t("proxy.decline"), { kind: "quiet", busy: this.busy, onClick: decline })}
+      </div>
+    </section>`;
   }
 
   /** The proxies that these members hold and can still decline. @param {{id: string}[]} members */
