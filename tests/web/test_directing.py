@@ -1,5 +1,6 @@
 """The page of a member who cannot come, and of the holder who is asked to vote for her."""
 
+import asyncio
 import os
 from contextlib import asynccontextmanager
 
@@ -17,6 +18,7 @@ from tests.support.holders import Assembly, Owner
 from tests.support.links import mailed_link
 from tests.support.meetings import motion
 from tests.support.pages.booth import give
+from tests.support.waiting import PATIENCE_S
 from tests.web.shots import SIZES, SMALL, flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
@@ -102,6 +104,7 @@ async def test_a_member_gives_and_directs_her_proxy_in_one_visit_and_answers_a_r
             await says(phone, "Your proxy holder can see these instructions")
             await holder.reload()
             await expect(holder.locator(".proxy-held dd")).to_have_text(["Yes Only advice", "Abstain", "No"])
+            await expect(holder.locator(".proxy-held dt").first).to_contain_text("£25,000")
             await look(holder, f"held-{has_codes}")
             await assembly.ask("DELETE", f"/elections/{b64(roof)}")
             await pages.town.all_applied()
@@ -258,7 +261,7 @@ async def test_a_confirmed_neighbour_is_asked_to_accept_before_he_casts_the_ball
         await says(holder, "Review", "Accept it to see how the member wants you to vote")
         await look(holder, "neighbour-confirmed-at-the-vote")
         await press(holder, "Accept the proxy")
-        await says(holder, "Ballots with members’ answers")
+        await says(holder, "Filled in as the members answered")
         await expect(holder.locator(".proxy-request")).to_have_count(0)
 
 
@@ -289,3 +292,21 @@ async def test_the_form_says_for_which_of_two_flats_it_is(pages):
         await phone.get_by_text("Let another member vote for you").click()
         await says(phone, "This is the proxy of Hale Ltd · Flat 4", "Your email address has several votes")
         await look(phone, "two-flats")
+
+
+async def test_a_personal_link_asks_for_no_address_while_the_page_loads(pages):
+    town = pages.town
+    chair = await town.organiser.call_meeting("Owners", proxies=1, personal_links=True)
+    ada, bo = await listed(town, chair.meeting, 2)
+    await ada.proxies(chair.meeting).give("2")
+    link = await mailed_link(town, chair.meeting, bo.account.email, "asks you to vote")
+    requests = asyncio.Queue()
+    async with pages.at("/help/", "phone") as phone:
+        await phone.route("**/seat.mjs*", requests.put)
+        await phone.goto(f"{pages.url}/meeting/#{link.partition('#')[2]}", wait_until="commit")
+        request = await asyncio.wait_for(requests.get(), PATIENCE_S)
+        await phone.select_option("select.language", "de")  # Anything that draws the page again.
+        await expect(phone.locator("h1")).to_have_text("Owners")
+        assert await phone.locator("#email").count() == 0
+        await request.continue_()
+        await expect(phone.locator(".proxy-request")).to_be_visible()

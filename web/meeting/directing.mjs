@@ -2,7 +2,7 @@
 // A member who cannot come gives her proxy to the named holder, and tells any holder how to vote,
 // also one who has yet to accept.
 
-import { answerState, answersIn, answersOn, itemFor, itemId, ownText } from "../lib/answer-state.mjs";
+import { answerState, answersIn, answersOn, hasSameSubject, itemFor, itemId, ownText } from "../lib/answer-state.mjs";
 import { formRequest, offeredForm } from "../lib/client/directions.mjs";
 import { Refused } from "../lib/client/nodes.mjs";
 import { voterKey } from "../lib/format/codes.mjs";
@@ -205,7 +205,7 @@ export class Directing {
       const item = itemFor(answer, this.#items);
       const key = STATE_TAGS[answerState([answer], item).state];
       const tag = key ? html` <span class="tag warn">${t(key)}</span>` : nothing;
-      const subject = item?.id === itemId(answer) ? item.text : answer.subject;
+      const subject = item?.id === itemId(answer) && hasSameSubject(answer, item.text) ? item.text : answer.subject;
       return html`<div><dt>${asWritten(subject)}</dt><dd>${asWritten(answerLine(answer, item?.ballot))}${tag}</dd></div>`;
     });
     return lines.length ? html`<dl class="given-answers">${lines}</dl>` : nothing;

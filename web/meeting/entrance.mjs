@@ -25,6 +25,8 @@ export class Entrance {
   /** @type {import("./seat.mjs").Seat | null} */
   #seat = null;
   #given = "";
+  /** While a login that the page already has is taken up, nobody is asked to sign in. */
+  #isResuming = false;
   /** What the member had marked when their login ended. Only the same user gets it back. */
   #left = { user: "", choices: new Map() };
 
@@ -54,8 +56,13 @@ export class Entrance {
       this.#signIn = this.#newDoor();
       if (this.#door?.given) await this.#door.enter();
       else if (api.link && this.shown.way === "both") this.show();
-      else if (api.user?.email) await this.#signedIn();
+      else if (api.user?.email) await this.#resume();
     });
+  }
+
+  async #resume() {
+    this.#isResuming = true;
+    await this.#signedIn().finally(() => (this.#isResuming = false));
   }
 
   #byMail() {
@@ -150,6 +157,6 @@ export class Entrance {
       ${isWelcome ? notice({ text: t("meeting.once") }) : stateNotice(this.shown)}`;
     return html`<h1><bdi>${title}</bdi></h1>
       ${this.#signIn?.isWaiting ? nothing : facts} ${signInProblem(this.problem)}
-      ${this.#signIn ? html`<div class="card">${this.#signIn.view()}</div>` : this.problem ? again : nothing}`;
+      ${this.#signIn && !this.#isResuming ? html`<div class="card">${this.#signIn.view()}</div>` : this.problem ? again : nothing}`;
   }
 }

@@ -207,13 +207,19 @@ export class Proxies extends Work {
     const isOwn = ({ id }) => id && [id, ""].includes(member);
     /** @param {Schemas["OfferView"]} offer */
     const either = (offer) =>
-      isOwn(offer.holder) ? this.#request(offer) : isOwn(offer.member) && !offer.confirmed ? this.#offered(offer) : nothing;
+      isOwn(offer.holder)
+        ? this.#request(offer)
+        : isOwn(offer.member) && !offer.confirmed
+          ? this.#offered(offer)
+          : nothing;
     return this.#shown.offers.map(either);
   }
 
   /** Asks the holder to accept those of her proxies whose answers she cannot see yet. */
   confirmedRequests() {
-    return this.#shown.offers.filter(({ confirmed, holder }) => confirmed && holder.id).map((offer) => this.#request(offer));
+    return this.#shown.offers
+      .filter(({ confirmed, holder }) => confirmed && holder.id)
+      .map((offer) => this.#request(offer));
   }
 
   /** @param {Schemas["OfferView"]} offer */
