@@ -28,9 +28,10 @@ from ..projections.db.lease import Lease
 from ..projections.db.private import PrivateReader
 from ..projections.db.rows import Connection
 from ..projections.elections import queries
+from ..projections.elections.documents import read_documents
 from ..projections.engine.upkeep import CHECK_TABLES
 from ..projections.results.ballot_sources import with_ballot
-from ..projections.results.drafts import read_documents, read_drafts
+from ..projections.results.drafts import read_drafts
 from ..voting.commands import Command, encode_command
 from ..voting.definitions.definition import Definition, decode_definition
 from ..voting.drafts.documents import decode_draft

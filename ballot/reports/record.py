@@ -73,6 +73,7 @@ class PollFacts(msgspec.Struct, frozen=True):
     has_shares: Annotated[bool, doc("Not every ballot is one vote.")] = False
     is_named: Annotated[bool, doc("Members see who voted how.")] = False
     has_quorum: Annotated[bool | None, doc("Those entitled made up the meeting's quorum, if it has one.")] = None
+    is_procedural: Annotated[bool, doc("It is a motion that needs no quorum.")] = False
     exposed_by_reentry: Annotated[
         bool,
         doc("Secret paper ballots were entered again for a few members more or less, which may show their votes."),

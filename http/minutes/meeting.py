@@ -241,7 +241,8 @@ class MeetingSheet(MinutesSheet):
         begun_items = set()
         for attendance in meeting.sittings:
             number = attendance.span.sitting.number
-            yield HeadingBlock(self.words("minutes.sitting", number=number))
+            heading = "minutes.sitting.second_call" if attendance.span.is_second_call else "minutes.sitting"
+            yield HeadingBlock(self.words(heading, number=number))
             yield sitting_facts(self, meeting, attendance)
             for item in self._business.agenda:
                 parts = {name for name, _ in item.parts if sittings.get(name, len(meeting.sittings)) == number}

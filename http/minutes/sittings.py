@@ -31,7 +31,8 @@ def sitting_facts(sheet: MinutesSheet, meeting: MeetingRecord, attendance: Sitti
     facts.append(("minutes.began", sheet.dated(to_time(span.began_us))))
     for adjourned_us, resumed_us in meeting.adjournments:
         if span.began_us < adjourned_us and not 0 < span.ended_us < adjourned_us:
-            facts.append(("minutes.adjourned", sheet.dated(to_time(adjourned_us))))
+            label = "minutes.sitting.adjourned" if adjourned_us == span.ended_us else "minutes.adjourned"
+            facts.append((label, sheet.dated(to_time(adjourned_us))))
         if span.began_us < resumed_us and not 0 < span.ended_us < resumed_us:
             facts.append(("minutes.resumed", sheet.dated(to_time(resumed_us))))
     return sheet.facts(*facts, quorum, *_attendance(sheet, attendance))

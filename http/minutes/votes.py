@@ -143,7 +143,7 @@ class VoteWriter:
         if not vote.presence or vote.presence.has_quorum is not False or election.needs_quorum or vote.results.annulled:
             return ""
         if election.procedural:
-            return self.words("minutes.unbound.procedural")
+            return ""  # Its result says so.
         earlier_votes = takewhile(lambda other: other.id != vote.id, self.record.votes)
         was_lifted = any(other.election.needs_quorum for other in earlier_votes)
         return self.words("minutes.unbound.lifted" if was_lifted else "minutes.unbound")

@@ -237,6 +237,7 @@ _RESULTS: Example = {
         "has_shares": True,
         "is_named": False,
         "has_quorum": None,
+        "is_procedural": False,
         "exposed_by_reentry": False,
         "open_during_fork": False,
         "broke_rule": False,

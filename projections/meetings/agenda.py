@@ -27,6 +27,7 @@ from ..db.derived import Derived
 from ..db.private import PrivateReader
 from ..db.rows import Connection, column, select
 from ..elections import queries
+from ..elections.documents import read_documents
 from ..results.ballot_sources import read_sources
 from . import meetings
 from .exclusions import ExclusionRow, exclusion_rows
@@ -79,10 +80,14 @@ async def as_invited(
 ) -> tuple[list[AgendaItem], dict[bytes, bytes]]:
     """The items in the order that gives them their numbers: those of the invitation, then those that were added until
     the meeting began. Also, for each vote that was added later, the item that the room was shown at that time.
+    A procedural motion is left out there, because it is about the meeting and not about that item.
 
     Tables keep only the newest order, so this is read from the log.
     """
-    return await _as_invited(connection, meeting, partial(agenda_at, connection, private))
+    items, debated = await _as_invited(connection, meeting, partial(agenda_at, connection, private))
+    rows = [row for row in await queries.votes_of(connection, meeting) if row.election in debated] if debated else []
+    documents = await read_documents(connection, private, rows)
+    return items, {vote: item for vote, item in debated.items() if not decode_draft(documents[vote][0]).procedural}
 
 
 async def invited_ids(

@@ -7,20 +7,9 @@ from ...voting.drafts.documents import decode_draft
 from ...voting.drafts.draft import ElectionDraft
 from ..db.private import PrivateReader
 from ..db.rows import Connection
+from ..elections.documents import read_documents
 from ..elections.queries import ElectionRow
 from .ballot_sources import with_ballot
-
-
-async def read_documents(
-    connection: Connection, private: PrivateReader, rows: Sequence[ElectionRow]
-) -> dict[bytes, tuple[bytes, bytes]]:
-    """Returns the document of each newest draft, with the salt that proves it. Both are empty if it is erased."""
-    entries = await private.entries(connection, (row.draft_at or 0 for row in rows if row.draft is None))
-    sealed = {index: (entry.private or b"", entry.salt) for index, entry in entries.items()}
-    return {
-        row.election: sealed.get(row.draft_at or 0, (b"", b"")) if row.draft is None else (row.draft, b"")
-        for row in rows
-    }
 
 
 async def read_drafts(

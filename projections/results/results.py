@@ -149,6 +149,7 @@ async def _poll(connection: Connection, row: ElectionRow, draft: ElectionDraft, 
         has_shares=has_shares(tally),
         is_named=draft.is_named,
         has_quorum=has_quorum,
+        is_procedural=bool(draft.procedural),
         exposed_by_reentry=is_exposed,
         broke_rule=silent_voters(row) < 0 or await _has_void_entry(connection, row),
     )

@@ -122,6 +122,7 @@ def random_record(seed, make_history=random_history) -> ResultRecord:
             entitled=100,
             has_shares=seed % 3 == 0,
             has_quorum=rng.choice([None, True, False]),
+            is_procedural=seed % 2 == 0,
             exposed_by_reentry=seed % 7 == 0,
             open_during_fork=seed % 11 == 0,
             broke_rule=seed % 13 == 0,

@@ -23,7 +23,8 @@ def doubt_statements(record: ResultRecord, number: int) -> Iterator[ResultStatem
     if record.poll.broke_rule:
         yield state("warning", "doubt", phrase("charts.broke_rule"))
     if record.poll.has_quorum is False and record.decision_of(number).verdict != "no_quorum":
-        yield state("warning", "doubt", phrase("charts.quorum.absent"))
+        exemption = [phrase("charts.quorum.procedural")] if record.poll.is_procedural else []
+        yield state("warning", "doubt", phrase("charts.quorum.absent"), *exemption)
     if record.at_opening and (other := record.at_opening[number]):
         verdict = _other_verdict(other.verdict, record.decision_of(number))
         yield state("warning", "doubt", phrase(f"charts.opening.{other.of}", voters=other.voters, verdict=verdict))

@@ -16,6 +16,11 @@ class SittingSpan(NamedTuple):
     began_us: int
     ended_us: int
 
+    @property
+    def is_second_call(self) -> bool:
+        """Tells whether it began as soon as it was called, without an adjournment."""
+        return 0 < self.began_us == self.sitting.called_us
+
     def overlaps(self, since_us: int, until_us: int) -> bool:
         """Tells whether a period falls partly into the sitting. Its `until_us` is 0 if it has not ended."""
         if not self.began_us or 0 < until_us <= self.began_us:

@@ -1,11 +1,13 @@
 """Later sittings of a meeting, procedural motions, and the notice that tells the members."""
 
+import asyncio
 import re
 from dataclasses import dataclass
 
 import pytest
 
 from ballot.ledger.format.base64url import unb64
+from tests.support import node
 from tests.support.coded import in_days
 from tests.support.drafting import WEIGHTS, Committee, Vote, contest, during_upgrade, refused
 from tests.support.meetings import MOTION, count_hands, first_event, motion, open_business
@@ -256,3 +258,60 @@ async def test_the_notice_reaches_everybody_each_time_and_the_invitation_only_ne
 
     election = await committee.draft(questions=[MOTION])
     assert (await refused(election.post("/mail", kind="meeting"))).refusal == "UnknownMail"
+
+
+async def test_a_later_sitting_has_a_second_call_until_its_own_first_vote(committee, tmp_path):
+    room = await Room.begun(committee, *WEIGHTS)
+    assert await room.hold(await room.add_vote(MOTION)) == "carried"
+    await room.adjourn()
+    await room.call(2, 3)
+    await room.resume(1)
+    meeting = await room.call(3, None)
+    assert (meeting["presence"]["present"], meeting["presence"]["needed"]) == (1, None)
+    assert await room.hold(await room.add_vote(motion("That the fee be raised"))) == "carried"
+    assert (await refused(room.call(4, 1))).refusal == "NotAdjourned"
+    await committee.town.all_applied()
+    export = tmp_path / "export"
+    export.write_bytes(await committee.town.export())
+    [report] = await asyncio.to_thread(node.audits, [export])
+    assert report["passed"] and (await committee.town.audit()).passed
+
+
+async def test_the_minutes_tell_a_break_an_adjournment_and_a_second_call_apart(committee):
+    room = await Room.begun(committee, 1)
+    await room.call(2, 2)
+    await room.adjourn()
+    await room.resume(1)
+    await room.adjourn()
+    await room.call(3, None)
+    await room.resume(1)
+    minutes = await room.minutes("de")
+    assert has_in_order(minutes, "2. Sitzung (zweite Einberufung)", "Unterbrochen", "Fortgesetzt", "Vertagt", "3. Sit")
+    assert minutes.count("zweite Einberufung") == minutes.count("Unterbrochen") == 1
+
+
+async def test_a_motion_to_adjourn_is_no_part_of_the_item_under_discussion(committee):
+    room = await Room.planned(committee)
+    levy = await room.add_vote(motion("That the levy be 100"))
+    await room.begin(1)
+    await room.ask("PUT", "/debate", {"item": levy.id})
+    await room.add_vote(motion("Replace 100 by 80"), amends=levy.id)
+    adjourning = await room.add_vote(ADJOURN, procedural=True)
+    await room.ask("PUT", "/agenda", {"votes": [adjourning.id]})
+    await room.hold(adjourning)
+    await room.adjourn()
+    await room.call(2, None)
+    assert await room.notice() == [("1", "That the levy be 100"), ("1.1", "Replace 100 by 80")]
+    first_sitting = (await room.minutes()).split("Sitting 1")[1].split("Sitting 2")[0]
+    assert "2. That the meeting be adjourned" in first_sitting and "levy" not in first_sitting
+
+
+async def test_a_procedural_motions_result_says_why_it_counts_without_a_quorum(committee):
+    room = await Room.begun(committee, 1)
+    adjourning = await room.add_vote(ADJOURN, procedural=True)
+    await room.hold(adjourning)
+    assert (await adjourning.get("/results"))["poll"]["is_procedural"]
+    decisions, proceedings = (await room.minutes()).split("Began")
+    explanation = "did not make up a quorum. This procedural motion needed no quorum."
+    assert explanation in decisions and explanation in proceedings
+    assert proceedings.count("needed no quorum") == 1

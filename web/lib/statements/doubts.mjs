@@ -20,8 +20,10 @@ export function* doubtStatements(record, number) {
     );
   if (poll?.allowed_double_votes) yield state("warning", "doubt", phrase("charts.double_votes"));
   if (poll?.broke_rule) yield state("warning", "doubt", phrase("charts.broke_rule"));
-  if (poll?.has_quorum === false && decisionOf(record, number).verdict !== "no_quorum")
-    yield state("warning", "doubt", phrase("charts.quorum.absent"));
+  if (poll?.has_quorum === false && decisionOf(record, number).verdict !== "no_quorum") {
+    const exemption = poll.is_procedural ? [phrase("charts.quorum.procedural")] : [];
+    yield state("warning", "doubt", phrase("charts.quorum.absent"), ...exemption);
+  }
   const other = others?.[number];
   if (other) {
     const verdict = otherVerdict(other.verdict, decisionOf(record, number));

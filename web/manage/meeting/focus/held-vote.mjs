@@ -97,8 +97,7 @@ export class HeldVote {
     const entries = business.entriesOf(vote.id);
     const kinds = entries.map(({ kind }) => kind);
     const { adjournment } = this.focus;
-    if (adjournment.isDue(vote))
-      return { choices: notice({ text: t("sitting.carried") }), buttons: adjournment.buttons("main") };
+    if (adjournment.isDue(vote)) return { choices: nothing, buttons: adjournment.buttons("main") };
     const hasRuling = kinds.includes("ruling");
     const hasRound = kinds.includes("further_round") || kinds.includes("repeat") || this.#isNominating(vote);
     if (desk.isObserver || business.runningVote || !(hasRuling || hasRound))
