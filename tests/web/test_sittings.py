@@ -233,3 +233,36 @@ async def test_letters_announce_the_next_sitting_and_only_its_open_business(town
         assert all(part in letter for part in ("The library", str(opens.year), "Members needed for a quorum: 2"))
         await expect(page.locator("#printed .agenda-sheet").first.locator("li")).to_have_text(["2. Buy a van?"])
         await look(page, "sitting-letter")
+
+
+@pytest.mark.extended
+async def test_the_chair_corrects_the_quorum_and_place_of_a_sitting_that_has_begun(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting(["Di"], quorum=4, needs_quorum=True, place="The hall")
+    await add_motion(committee, meeting, "Accounts")
+    await add_motion(committee, meeting, "Buy a van")
+    members = [line["id"] for line in (await Vote(committee, meeting).get("/roll"))["voters"]]
+    await mark(committee, meeting, members, present=True)
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await show_hands(page)
+        await mark(committee, meeting, members[:1], present=False)
+        await says(page, "Move to adjourn")
+        await expect(page.get_by_role("button", name="Second call")).to_have_count(0)
+        await committee.ask("POST", f"/meetings/{meeting}/adjourn", {})
+        sitting = {"quorum": "3/4", "opens_at": "2040-05-08T18:00:00Z", "place": "The libary"}
+        await committee.ask("PUT", f"/meetings/{meeting}/sittings/2", sitting)
+        await committee.ask("POST", f"/meetings/{meeting}/resume", {})
+        await mark(committee, meeting, members[:2], present=True)
+        await sue.show(f"{meeting}/summary")
+        await says(page, "The libary")
+        await page.get_by_role("link", name="Change: Date and place").click()
+        await page.get_by_label("Place of sitting 2").fill("The library")
+        await look(page, "sitting-place")
+        await press(page, "Save")
+        await says(page, "The library")
+        await sue.show(f"{meeting}/room")
+        await press(page, "Second call")
+        await press(page, "Go on with this quorum")
+        await expect(page.get_by_role("region", name="Attendance")).to_contain_text(THOSE_PRESENT)
+    assert await sittings_of(committee, meeting) == [(2, "3/4", "The library"), (3, None, "The library")]

@@ -14,12 +14,14 @@ import { fromField, isSkipped, toField } from "../parts/clock.mjs";
 import { Form } from "../parts/form.mjs";
 import { Stopped } from "../parts/prompt.mjs";
 import { address } from "../parts/route.mjs";
-import { isFirstQuorumFixed } from "./sittings.mjs";
+import { begunSittings, isFirstQuorumFixed } from "./sittings.mjs";
 import { moveToMeeting, typedAtStart } from "./to-meeting.mjs";
 
 const DETAILS = ["place", "chair", "minute_taker"];
 /** These fields of a draft belong to each vote, and not to the meeting. */
 const OF_A_VOTE = ["contests", "late_voters", "paper", "k", "count_waits", "counts_at", "closes_at", "named"];
+
+const placeField = ({ number }) => `place-${number}`;
 
 export class Screen {
   #typed = typedAtStart();
@@ -28,11 +30,14 @@ export class Screen {
   constructor(desk) {
     const { id = "new-meeting", quorum, quorum_by = "heads", agenda } = desk.meeting ?? {};
     const details = Object.fromEntries(DETAILS.map((name) => [name, agenda?.[name] ?? ""]));
+    const places = Object.fromEntries(
+      begunSittings(desk.meeting).map((sitting) => [placeField(sitting), sitting.place]),
+    );
     const draft = desk.draft ?? { ...blank(api.user.email), title: this.#typed?.title ?? "" };
     this.desk = desk;
     // It has all of a new meeting. Of one that exists, it has only what is not in the draft, which is edited at the desk.
     /** @type {Form<Record<string, any>>} */
-    this.form = new Form(desk, "", id, { ...draft, ...details, quorum: String(quorum ?? ""), quorum_by });
+    this.form = new Form(desk, "", id, { ...draft, ...details, ...places, quorum: String(quorum ?? ""), quorum_by });
   }
 
   load = readReaders;
@@ -68,7 +73,8 @@ export class Screen {
       languageField(this),
     ];
     const content = html`<div class="card">
-      ${textField(this, "title", { label: t("chair.title"), hint: t("chair.title.hint") })} ${date} ${place} ${this.#quorum()}
+      ${textField(this, "title", { label: t("chair.title"), hint: t("chair.title.hint") })} ${date} ${place}
+      ${this.#laterPlaces()} ${this.#quorum()}
       ${textField(this, "organised_by")} ${textField(this, "contact")}
       ${checkbox("one_office", t("seating.one_office"), Boolean(draft.one_office), setOneOffice, t("chair.one_office"))}
       ${moreFields({ id: "details", label: t("agenda.details"), content: officers, isOpen: form.isResumed })}
@@ -83,6 +89,29 @@ export class Screen {
       ${desk.meeting?.sitting > 1 || desk.meeting?.adjourned_at ? notice({ text: t("sitting.first") }) : nothing}
       ${form.view(content, (values, element) => this.#next(values, element.opens_at))}
     </div>`;
+  }
+
+  #laterPlaces() {
+    const { desk, form } = this;
+    return begunSittings(desk.meeting).map((sitting) => {
+      const label = t("sitting.place", { number: sitting.number });
+      return form.field(placeField(sitting), {
+        label,
+        value: form.values[placeField(sitting)] ?? sitting.place,
+        maxlength: 200,
+      });
+    });
+  }
+
+  /** The quorum and date of these sittings are fixed, and are only repeated. */
+  async #saveLaterPlaces() {
+    const { desk, form } = this;
+    const edits = changes(form.initial, form.values);
+    for (const sitting of begunSittings(desk.meeting)) {
+      const { number, quorum, opens_at } = sitting;
+      const place = edits[placeField(sitting)];
+      if (place !== undefined) await api.put(`${desk.meetingPath}/sittings/${number}`, { quorum, opens_at, place });
+    }
   }
 
   get #isQuorumFixed() {
@@ -124,6 +153,7 @@ export class Screen {
     if (!desk.meeting) return api.post("/api/meetings", { ...fields(), ...details, ...quorum });
     await desk.save();
     if (Object.keys(details).length) await api.patch(`${desk.meetingPath}/details`, details);
+    await this.#saveLaterPlaces();
     if (this.#isQuorumFixed || !Object.keys(changes(desk.meeting, quorum)).length) return desk.meeting;
     try {
       return await api.put(`${desk.meetingPath}/quorum`, { ...quorum, version: desk.meeting.quorum_version });

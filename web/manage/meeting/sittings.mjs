@@ -21,6 +21,10 @@ export function comingSitting(meeting) {
   return Date.parse(sitting.called_at ?? "") >= Date.parse(meeting.adjourned_at ?? "") ? sitting : undefined;
 }
 
+/** Lists the sittings after the first that have begun. @param {Meeting | null | undefined} meeting */
+export const begunSittings = (meeting) =>
+  meeting?.sittings?.filter((sitting) => sitting !== comingSitting(meeting)) ?? [];
+
 /** The minutes have it once a vote was opened, or another sitting was called. @param {Meeting} meeting */
 export const isFirstQuorumFixed = (meeting) =>
   meeting.votes.some(({ eid }) => eid) || newestSitting(meeting).number > 1;

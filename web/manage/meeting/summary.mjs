@@ -147,10 +147,10 @@ export class Screen extends Component {
   }
 
   #dateRow() {
-    const { number, opens_at: begins, place } = newestSitting(this.#meeting);
+    const { opens_at: begins, place } = newestSitting(this.#meeting);
     const text = html`${begins ? moment(begins, this.desk.election) : t("chair.when.open")}
       ${place ? html`<div>${asWritten(place)}</div>` : nothing}`;
-    const screen = number === 1 ? "meeting" : comingSitting(this.#meeting) ? "room" : "";
+    const screen = comingSitting(this.#meeting) ? "room" : "meeting";
     return { screen, label: t("chair.when"), text };
   }
 
