@@ -250,9 +250,10 @@ class MeetingSheet(MinutesSheet):
                     yield from self._item(item, parts, is_continued=item.id in begun_items)
                     begun_items.add(item.id)
 
-    def _heading(self, name: str) -> str:
-        """A title such as "TOP 3 Fees" has its number already."""
-        number, title = self.numbers[name], self._items[name].title
+    def _heading(self, name: str, title: str = "") -> str:
+        """Numbers an item's title, or this one. A title such as "TOP 3 Fees" has its number already."""
+        number = self.numbers[name]
+        title = title or self._items[name].title
         is_numbered = re.match(rf"(\w{{1,6}}\.? ?)?(?<!\d){re.escape(number)}(?![\d.,]\d)\b", title)
         return title if is_numbered else f"{number}{'' if '.' in number else '.'} {title}"
 
@@ -260,7 +261,9 @@ class MeetingSheet(MinutesSheet):
         self, numbered: NumberedItem, parts: Set[str] | None = None, *, is_continued: bool = False
     ) -> Iterator[Block]:
         """Tells an item, or only these `parts` of it."""
-        heading = self._heading(numbered.id)
+        is_put_later = parts is not None and numbered.id not in parts and not is_continued
+        as_moved = self._first_draft(self._held[numbered.id]) if is_put_later and numbered.id in self._held else None
+        heading = self._heading(numbered.id, as_moved.title if as_moved else "")
         yield HeadingBlock(self.words("minutes.continued", title=heading) if is_continued else heading, is_item=True)
         if parts is None or numbered.id in parts:
             yield from self._introduction(numbered.id)

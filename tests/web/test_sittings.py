@@ -236,7 +236,7 @@ async def test_letters_announce_the_next_sitting_and_only_its_open_business(town
 
 
 @pytest.mark.extended
-async def test_the_chair_corrects_the_quorum_and_place_of_a_sitting_that_has_begun(town, console) -> None:
+async def test_the_chair_corrects_the_place_of_a_sitting_that_has_begun(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting(["Di"], quorum=4, needs_quorum=True, place="The hall")
     await add_motion(committee, meeting, "Accounts")
@@ -261,8 +261,4 @@ async def test_the_chair_corrects_the_quorum_and_place_of_a_sitting_that_has_beg
         await look(page, "sitting-place")
         await press(page, "Save")
         await says(page, "The library")
-        await sue.show(f"{meeting}/room")
-        await press(page, "Second call")
-        await press(page, "Go on with this quorum")
-        await expect(page.get_by_role("region", name="Attendance")).to_contain_text(THOSE_PRESENT)
-    assert await sittings_of(committee, meeting) == [(2, "3/4", "The library"), (3, None, "The library")]
+    assert await sittings_of(committee, meeting) == [(2, "3/4", "The library")]

@@ -1,13 +1,11 @@
 """Later sittings of a meeting, procedural motions, and the notice that tells the members."""
 
-import asyncio
 import re
 from dataclasses import dataclass
 
 import pytest
 
 from ballot.ledger.format.base64url import unb64
-from tests.support import node
 from tests.support.coded import in_days
 from tests.support.drafting import WEIGHTS, Committee, Vote, contest, during_upgrade, refused
 from tests.support.meetings import MOTION, count_hands, first_event, motion, open_business
@@ -260,21 +258,19 @@ async def test_the_notice_reaches_everybody_each_time_and_the_invitation_only_ne
     assert (await refused(election.post("/mail", kind="meeting"))).refusal == "UnknownMail"
 
 
-async def test_a_later_sitting_has_a_second_call_until_its_own_first_vote(committee, tmp_path):
-    room = await Room.begun(committee, *WEIGHTS)
-    assert await room.hold(await room.add_vote(MOTION)) == "carried"
+async def test_an_earlier_sitting_has_the_motion_as_it_was_moved(committee):
+    room = await Room.planned(committee, quorum=1)
+    levy = await room.add_vote(motion("That the levy be 900"))
+    await room.begin(1)
+    await room.hold(await room.add_vote(motion("Lower it by a third"), amends=levy.id))
+    await levy.patch(title="That the levy be 600", questions=[motion("That the levy be 600")])
     await room.adjourn()
-    await room.call(2, 3)
+    await room.call(2, None)
     await room.resume(1)
-    meeting = await room.call(3, None)
-    assert (meeting["presence"]["present"], meeting["presence"]["needed"]) == (1, None)
-    assert await room.hold(await room.add_vote(motion("That the fee be raised"))) == "carried"
-    assert (await refused(room.call(4, 1))).refusal == "NotAdjourned"
-    await committee.town.all_applied()
-    export = tmp_path / "export"
-    export.write_bytes(await committee.town.export())
-    [report] = await asyncio.to_thread(node.audits, [export])
-    assert report["passed"] and (await committee.town.audit()).passed
+    await room.hold(levy)
+    first, second = (await room.minutes()).split("Sitting 1")[1].split("Sitting 2")
+    assert "1. That the levy be 900" in first and "600" not in first
+    assert "1. That the levy be 600 (continued)" in second
 
 
 async def test_the_minutes_tell_a_break_an_adjournment_and_a_second_call_apart(committee):

@@ -12,8 +12,8 @@ import { Form } from "../../parts/form.mjs";
 import { meetingScreens } from "../../parts/tabs.mjs";
 import { blankMotion } from "../editor.mjs";
 import { SittingForm } from "../sitting-form.mjs";
-import { comingSitting, isAnnounced, newestSitting, quorumText } from "../sittings.mjs";
-import { putFirst, waiting } from "../votes.mjs";
+import { comingSitting, isAnnounced, quorumText } from "../sittings.mjs";
+import { held, putFirst, waiting } from "../votes.mjs";
 
 /**
  * @import { Vote } from "../business.mjs"
@@ -51,15 +51,7 @@ export class Adjournment {
       return nothing;
     const secondCall = button(t("sitting.second"), { onClick: this.secondCall.open });
     return html`<div class="remedies">${button(t("sitting.move"), { onClick: this.move })}
-      ${this.#hasSittingVoted ? nothing : secondCall}</div>`;
-  }
-
-  /** Whether a vote was opened in this sitting. An annulled one has no result to date it, so the server decides. */
-  get #hasSittingVoted() {
-    const { lastVote, meeting, results } = this.business;
-    const calledAt = newestSitting(meeting).called_at;
-    if (!lastVote || !calledAt) return Boolean(lastVote);
-    return Date.parse(results.get(lastVote.id)?.began ?? "") > Date.parse(calledAt);
+      ${held(meeting).length ? nothing : secondCall}</div>`;
   }
 
   /** Opens the form for the motion, or leads to the one that is waiting. */
