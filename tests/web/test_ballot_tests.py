@@ -31,6 +31,8 @@ from tests.web.polls import Polls
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 COME_BACK = "document.dispatchEvent(new Event('visibilitychange'))"
+GO_BACK = "new Promise((resolve) => { addEventListener('popstate', () => resolve()); history.back(); })"
+NEVER_REFRESH = "Object.defineProperty(document, 'hidden', { value: true });"
 NOTE_SEEDS = """
 const draw = crypto.getRandomValues.bind(crypto);
 globalThis.seeds = [];
@@ -72,7 +74,7 @@ CLIENT = """async ([id, email]) => {
 @pytest.fixture(scope="module")
 def polls(pages):
     polls = Polls(pages.town, pages.chromium)
-    emails = [f"sceptic{number}@example.org" for number in range(12)]
+    emails = [f"sceptic{number}@example.org" for number in range(16)]
     weights = {email: 1 + number % 2 for number, email in enumerate(emails)}
     polls.id, _ = pages.town.run(open_mixnet(pages.town, weights, n=1, title="Spring meeting"))
     polls.emails = iter(emails)
@@ -269,6 +271,69 @@ async def test_a_tap_before_the_fingerprint_waits_for_it(polls):
         assert await fingerprint(page)
 
 
+async def test_after_a_test_no_ballot_is_cast_before_its_fingerprint_is_shown(polls):
+    async with polls.phone() as phone:
+        await meddle(phone, "let drawn = 0;", "await globalThis.pause; let drawn = 0;")
+        page = await polls.enter(phone)
+        await review(page, "Apple")
+        await take_test(page)
+        await page.evaluate("() => { globalThis.pause = new Promise((resolve) => (globalThis.goOn = resolve)); }")
+        await page.tap("text=Back to my ballot")
+        await page.tap("text=Cast my vote", force=True)
+        await page.evaluate("goOn()")
+        await page.wait_for_selector(".recorded, button.main:not([aria-disabled=true])")
+        assert "sealed anew" in await page.inner_text("main")
+        shown = await fingerprint(page)
+        assert await cast(page) == shown
+
+
+async def test_a_stale_review_says_that_the_fingerprint_is_that_of_the_earlier_vote(polls):
+    email = next(polls.emails)
+    async with polls.phone(NEVER_REFRESH) as first, polls.phone() as second:
+        stale = await polls.enter(first, email)
+        await review(stale, "Apple")
+        page = await polls.enter(second, email)
+        await review(page, "Banana")
+        counting = await cast(page)
+        await stale.tap("text=Cast my vote")
+        await stale.wait_for_selector("text=You have already voted")
+        assert await fingerprint(stale) == counting
+        assert "sent just now was not recorded" in await stale.inner_text(".seal")
+        await look(stale, "test-stale")
+
+
+async def test_the_invitation_leads_to_the_fingerprint_after_the_close(polls):
+    town, email = polls.town, "late@example.org"
+    election, _ = await open_mixnet(town, [email], n=1)
+    booth = f"/vote/#{b64(election)}"
+    async with polls.phone() as phone:
+        page = await polls.enter(phone, email, polls.url + booth)
+        await review(page, "Apple")
+        shown = await cast(page)
+    await town.organiser.close(election)
+    await town.caught_up()
+    async with polls.at(booth, "phone") as second:
+        link = second.get_by_role("link", name="Show my recorded fingerprint")
+        await link.wait_for()
+        await look(second, "test-closed")
+        await link.tap()
+        await second.get_by_role("button", name="Show my recorded fingerprint").tap()
+        await sign_in(second, town, email)
+        assert await fingerprint(second) == shown
+
+
+async def test_the_checker_says_that_a_text_which_is_cut_off_looks_like_cheating(polls):
+    async with polls.phone() as phone, checker_of(polls) as checker:
+        page = await polls.enter(phone)
+        noted = await review(page, "Banana")
+        data = unb64((await take_test(page)).removeprefix(TEST_PREFIX))
+        _, found = await check(checker, TEST_PREFIX + b64(data[:-1]))
+        assert found != noted
+        await checker.tap("text=No, something differs")
+        assert "cut off or mistyped" in await checker.inner_text("main")
+        await look(checker, "test-cut-off")
+
+
 async def test_the_checker_points_out_a_written_name_that_looks_like_a_candidate(polls):
     board = Question("Who?", "plurality", ["Ada", "Bo"], 1, write_ins=1)
     election, _ = await open_mixnet(polls.town, ["written@example.org"], [board], n=1)
@@ -296,6 +361,8 @@ async def test_a_withdrawal_during_the_review_seals_anew(polls):
         await town.caught_up()
         await page.tap("text=Cast my vote")
         await page.wait_for_selector("text=You had marked a candidate who has withdrawn")
+        await page.evaluate(GO_BACK)
+        assert await page.locator("text=Cast my vote").count() == 0, "going back must not offer an unanswered ballot"
         third = await review(page, "Bo")
         assert len({first, second, third}) == 3
         assert await check(checker, await take_test(page)) == (["Bo"], third)

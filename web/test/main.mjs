@@ -132,6 +132,7 @@ const passed = (checking) => html`
 const failed = (checking) => html`
   <h1>${t("test.failed")}</h1>
   ${notice({ kind: "bad", text: t("test.failed.text") })}
+  <p>${t("test.failed.slip")}</p>
   <section class="card onward"><code dir="ltr" translate="no">${checking.text}</code></section>
   <div class="actions">${againButton(checking)}</div>
 `;

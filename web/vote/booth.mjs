@@ -3,11 +3,12 @@
 import { anonymous, isOutsider, readStatus } from "../lib/client/account.mjs";
 import { NoAnswer, Refused } from "../lib/client/nodes.mjs";
 import { alone, lostRecordOf, lostVotes, partOf } from "../lib/client/store.mjs";
+import { TRUSTEE_SCHEME } from "../lib/scheme/name.mjs";
 import { api, casting, explain, isFailedCheck, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
 import { loadChoices } from "./choices.mjs";
 import { loadProtocol, newestCorrection, Paper } from "./paper.mjs";
-import { hasBegun, isPaused } from "./screens.mjs";
+import { hasBegun, isClosed, isPaused } from "./screens.mjs";
 
 export class Booth extends Paper {
   /** Whether the marks are on their way into a ballot, and must not change. */
@@ -222,6 +223,8 @@ export class Booth extends Paper {
   #showStopped(kept) {
     this.isLeftUnsent = Boolean(kept) && !kept.isCast;
     this.show("stopped");
+    // It brings the link to the recorded fingerprint.
+    if (isClosed(this.shown) && this.shown.scheme === TRUSTEE_SCHEME) this.#loadScheme().catch(() => {});
   }
 
   /** What the device has of this vote. A server that was restored from a backup may have lost the opening that it was for. */
@@ -681,6 +684,7 @@ export class Booth extends Paper {
   back(state) {
     const isOpen = this.isMarking && !this.isBusy;
     if (!isOpen || !["choose", "review"].includes(state?.screen)) return;
+    if (state.screen === "review" && !this.isComplete) return this.review(); // It points out what is missing.
     this.screen = state.screen;
     this.testing?.begin();
     this.page.turn();

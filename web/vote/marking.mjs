@@ -136,7 +136,7 @@ function review(booth, { stays = !booth.canHandOver }) {
       <a href="/help/guide/voters#who-can-see-your-vote" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p>
     <p><strong>${t("vote.final")}</strong></p>
     <div class="actions">
-      ${button(t("vote.cast"), { kind: "main", busy: booth.isBusy, onClick: () => booth.cast() })}
+      ${button(t("vote.cast"), { kind: "main", busy: booth.isBusy || booth.testing?.isResealing, onClick: () => booth.cast() })}
       ${stays ? nothing : linkButton(booth)}
     </div>
     ${booth.link?.view() ?? booth.testing?.reviewPart() ?? nothing}

@@ -238,6 +238,11 @@ export class Paper {
     document.getElementById(`question-${errors[0][0]}`).focus();
   }
 
+  /** Whether every question has an answer that can be reviewed. */
+  get isComplete() {
+    return !this.asked.some((number) => this.#wrongWith(this.marks[number]));
+  }
+
   #wrongWith(marks) {
     if (!this.kit.isAnswered(marks)) return t("vote.unanswered");
     return this.kit.isReadable(marks) ? "" : t("vote.points.wrong");

@@ -15,6 +15,9 @@ const SAFARI_KEEPS_MS = 7 * 24 * 3600 * 1000;
 /** Tells whether an election waits for its organiser after a restore. */
 export const isPaused = (election) => election?.status === "open" && election.after_restore === "paused";
 
+/** Tells whether voting has ended, without a cancellation. */
+export const isClosed = (election) => ["closed", "published", "tallied"].includes(election?.status);
+
 export const wrong = (text) => (text ? notice({ kind: "bad", text }) : nothing);
 /** The sign-in itself says that a link has ended. */
 export const signInProblem = (text) => wrong(api.hasLinkEnded && text === t("refused.InvalidToken") ? "" : text);
@@ -164,7 +167,7 @@ function reason(booth) {
   const { status, opens_at: opens } = booth.shown ?? {};
   if (isPaused(booth.shown)) return { kind: "paused", values: {} };
   if (booth.problem) return { kind: "refused", values: {} };
-  if (["closed", "published", "tallied"].includes(status)) return { kind: "closed", values: {} };
+  if (isClosed(booth.shown)) return { kind: "closed", values: {} };
   if (status === "cancelled") return { kind: "cancelled", values: {} };
   if (status === "scheduled" && opens) return { kind: "scheduled", values: { time: moment(opens, booth.shown) } };
   return status === "open" ? { kind: "roll", values: { email: booth.email } } : { kind: "draft", values: {} };

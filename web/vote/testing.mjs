@@ -6,7 +6,7 @@ import { button, notice } from "../ui/components.mjs";
 import { fingerprintView } from "../ui/fingerprint.mjs";
 import { t } from "../ui/i18n.mjs";
 import { copyText, html, nothing } from "../ui/page.mjs";
-import { wrong } from "./screens.mjs";
+import { isClosed, wrong } from "./screens.mjs";
 
 /**
  * @import { BallotTests, UncastBallot } from "../schemes/interface.mjs"
@@ -47,7 +47,9 @@ export class BallotTesting {
   }
 
   /** Forgets ballot and test, and begins what the booth's new screen needs. */
-  begin(isResealed = false) {
+  begin() {
+    const last = this.#visit;
+    const isResealed = this.#booth.screen === "review" && Boolean(last.ballot || last.test || last.isResealed);
     /** @type {Visit} */
     const visit = { isResealed };
     this.#visit = visit;
@@ -82,7 +84,7 @@ export class BallotTesting {
   /** Seals another ballot if the review is shown, and says so. */
   reseal() {
     if (this.#booth.screen !== "review" || this.isShowingTest) return;
-    this.begin(true);
+    this.begin();
     this.#booth.page.update();
   }
 
@@ -95,6 +97,12 @@ export class BallotTesting {
   /** Returns the ballot whose fingerprint is shown, if there is one, and erases its seed. */
   release() {
     return this.#visit.ballot?.release();
+  }
+
+  /** Whether a fingerprint that the voter may have noted is gone, and the next one is not shown yet. */
+  get isResealing() {
+    const { isResealed, ballot, problem } = this.#visit;
+    return Boolean(isResealed && !ballot && !problem);
   }
 
   get isShowingTest() {
@@ -152,10 +160,12 @@ export class BallotTesting {
     if (problem)
       return html`${wrong(problem)}<p>${button(t("test.recorded.show"), { onClick: () => this.begin() })}</p>`;
     if (!recorded || this.#booth.isForgotten) return nothing;
+    const { screen, hasSent } = this.#booth;
+    const comparison = hasSent ? "test.recorded.earlier" : "test.recorded.compare";
     return html`<section class="seal">
       <p class="hint">${t("test.recorded")}</p>
       ${fingerprintView(recorded)}
-      <p class="hint">${t(this.#booth.screen === "voted" ? "test.recorded.compare" : "test.recorded.confirm")}</p>
+      <p class="hint">${t(screen === "voted" ? comparison : "test.recorded.confirm")}</p>
     </section>`;
   }
 
@@ -163,6 +173,7 @@ export class BallotTesting {
   checkerLink() {
     const { screen, id, shown } = this.#booth;
     const isEntrance = ["welcome", "whose", "choose", "stopped"].includes(screen) && shown?.eid;
-    return isEntrance ? html`<p class="seal"><a href="/test/#${id}">${t("test.checker")}</a></p>` : nothing;
+    const label = isClosed(shown) ? "test.recorded.show" : "test.checker";
+    return isEntrance ? html`<p class="seal"><a href="/test/#${id}">${t(label)}</a></p>` : nothing;
   }
 }
