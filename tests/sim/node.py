@@ -41,10 +41,11 @@ class SimView(LeaderView):
         super().__init__()
         self._rows = rows
 
-    def _row(self, place: Place) -> TableRow | None:
+    def get(self, row, /, *key):
+        place = row.table, key
         if place not in self._kept:
             self._kept[place] = self._rows.get(place)
-        return super()._row(place)
+        return super().get(row, *key)
 
 
 class SimMachine(ElectionMachine):
