@@ -239,6 +239,9 @@ class Club:
             await act("nameHolder", {"member": member(1)["number"]})
             await act("agreeToHold", by=bo)
             await act(ending, by=by)
+        await act("giveProxy", {"holder": member(1)["number"]}, by=ada)
+        [offer] = (await act("ownProxies", by=ada))["offers"]
+        await act("directOffer", by=ada, offer=offer["id"])
         await act("recordProxy", {"member": member(0)["number"], "holder": member(1)["number"]})
         await act("recordDirections", voter=self.ids[0])
         await act("directProxy", by=ada, voter=self.ids[0])
