@@ -99,13 +99,26 @@ class Year:
         texts = [preview["text"] for preview in previews]
         for email in self.members:
             link = await mailed_link(self.town, self.versions[-1], email)
-            [text] = [text for text in map(text_of, self.town.letters(to=email)) if link in text]
+            text = await self.invitation_with(link, email)
             assert ("Please vote again." in text) == (email in self.voted)
             texts.append(text)
         for text in texts:
             assert ("Proxies do not carry over." in text) == had_proxy
             assert ("give it again" in text) == (had_proxy and self.has_proxy)
         self.voted.clear()
+
+    async def invitation_with(self, link, email):
+        """Waits for it, because a mail about a proxy has the same link and may come first."""
+
+        def invitations():
+            return [text for text in map(text_of, self.town.letters(to=email)) if f"Vote here: {link}" in text]
+
+        async def has_come():
+            return bool(invitations())
+
+        await until(has_come)
+        [text] = invitations()
+        return text
 
     async def add_a_statement(self):
         self.statement = secrets.token_hex(4)

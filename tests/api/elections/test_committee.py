@@ -65,7 +65,8 @@ async def test_no_route_that_changes_an_election_admits_its_observer(town: Town)
     routes = [it for it in OPERATIONS if it.who == "organiser" and it.method != "get" and "election" in it.takes]
     refused_methods = set()
     for route in routes:
-        path = "/".join(b64(draft) if part.startswith("{") else part for part in route.path.split("/"))
+        parts = route.path.replace("{number:int}", "2").split("/")
+        path = "/".join(b64(draft) if part.startswith("{") else part for part in parts)
         with pytest.raises(Refused, match=r"an observer changes nothing|missing required field") as refused:
             await observer.api.ask(route.method.upper(), path, route.example)
         if "observer" in str(refused.value):
