@@ -47,7 +47,6 @@ WRONG_ARGUMENTS = [
     ("askSecondStep", "ballot.login('ada@example.org', 'secret', ask, '123456')"),
     ("link", "ballot.signInWithLink()"),
     ("code", "ballot.signInWithCode(1234)"),
-    ("status", "ballot.elections({ status: ['open'] })"),
     ("id", "ballot.election()"),
     ("id", "ballot.results({ title: 'Lunch' })"),
     ("id", "ballot.receipt(7)"),
@@ -81,6 +80,18 @@ def test_a_condition_that_is_false_names_no_voter():
             .vote("A".repeat(22), ["Pear"], proxy && { voter: proxy })
             .catch((error) => console.log(JSON.stringify(error.refusal ?? error.message)));""")
     assert refusals == ["NotAuthenticated", "NotAuthenticated"]
+
+
+def test_empty_options_and_a_status_in_a_list_are_taken():
+    answers = node.evaluate("""
+        import { eventOptions } from "./web/lib/client/arguments.mjs";
+        import { Ballot } from "./web/protocol/client.mjs";
+        const ballot = new Ballot("https://vote.example.org", { casts: [] });
+        console.log(JSON.stringify(ballot.casts));
+        console.log(JSON.stringify(eventOptions({ kinds: "" }).kinds));
+        globalThis.fetch = async (url) => Response.json({ elections: [new URL(url).searchParams.get("status")] });
+        console.log(JSON.stringify(await ballot.elections({ status: ["open"] })));""")
+    assert answers == [["https://vote.example.org"], [], ["open"]]
 
 
 def test_a_page_without_https_is_told_so_before_any_request():

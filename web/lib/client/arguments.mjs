@@ -55,9 +55,9 @@ export function requireWhose(whose) {
  * Returns the options of `events`, with the election's id.
  * @param {{from?: number, kinds?: string[], election?: ElectionName, signal?: AbortSignal}} options
  */
-export function eventOptions({ from = 1, kinds = [], election, signal }) {
+export function eventOptions({ from = 1, kinds, election, signal }) {
   if (!/^[1-9]\d*$/.test(String(from))) throw new RangeError("from must be an index of the log, which begins with 1");
-  if (!Array.isArray(kinds)) throw wrongType("kinds", "a list", kinds);
+  if (kinds && !Array.isArray(kinds)) throw wrongType("kinds", "a list", kinds);
   if (signal && typeof signal.addEventListener !== "function") throw wrongType("signal", "an AbortSignal", signal);
-  return { from, kinds, signal, election: election && idOf(election, "election") };
+  return { from, kinds: kinds || [], signal, election: election && idOf(election, "election") };
 }

@@ -111,7 +111,7 @@ export class Ballot {
     this.account.followsRollbacks = true;
     this.account.secondStepAgain = secondStepAgain;
     this.#used = keepLogin ? inTab(`ballot elections at ${urls[0]}`) : /** @type {Kept<any>} */ (memory());
-    this.casts = baseUrls("casts", casts);
+    this.casts = Array.isArray(casts) && !casts.length ? urls : baseUrls("casts", casts);
     this.genesis = genesis;
     this.acceptedRecoveries = readAccepted(acceptedRecoveries);
   }
@@ -212,7 +212,6 @@ export class Ballot {
    * @param {{status?: Election["status"]}} [options] @returns {Promise<ListedElection[]>}
    */
   async elections({ status = "open" } = {}) {
-    requireText({ status });
     return (await this.account.get(/** @type {const} */ (`/api/elections?role=voter&status=${status}`))).elections;
   }
 
