@@ -5,7 +5,7 @@ import os
 import re
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
-from urllib.parse import urlencode
+from urllib.parse import parse_qs, urlencode, urlsplit
 
 import msgspec
 
@@ -99,13 +99,15 @@ def as_json(name: str, value: Any) -> bytes:
 
 
 def with_query(path: str, parameters: Mapping[str, object]) -> str:
-    """Adds a dictionary to the path's query, and leaves out what is None or False."""
-    query = {name: value for name, value in parameters.items() if value is not None and value is not False}
-    for name, value in query.items():
+    """Adds a dictionary to the path's query, and leaves out what is None, False or in the path already."""
+    in_path = parse_qs(urlsplit(path).query, keep_blank_values=True)
+    query = {}
+    for name, value in parameters.items():
+        if value is None or value is False or name in in_path:
+            continue
         if not isinstance(value, str | int):
             raise _wrong_type(f"{name} in the body of a GET", "text or a whole number", value)
-        if value is True:
-            query[name] = 1
+        query[name] = 1 if value is True else value
     separator = "&" if "?" in path else "?"
     return path + separator + urlencode(query) if query else path
 

@@ -266,7 +266,7 @@ class Ballot:
             body = None
         content = _content(body)
         media = optional_text("content_type", content_type) or JSON
-        key = optional_text("idempotency_key", idempotency_key) or (secrets.token_hex(16) if method == "POST" else "")
+        key = key_text(idempotency_key) or (secrets.token_hex(16) if method == "POST" else "")
         reply = self._session.run(
             lambda: self._session.api.ask(method, path, body=content, media=media, idempotency_key=key)
         )

@@ -50,6 +50,8 @@ def test_a_get_takes_text_bytes_and_booleans_as_it_always_has(club):
     draft = club.create_election("Later", questions=[FRUIT])
     for body in ("{}", b"{}", {"brief": True}, {"brief": False}):
         assert club.request("GET", "/api/elections", body)["elections"][0]["id"] == draft
+    drafts = club.request("GET", "/api/elections?status=draft", {"status": "draft"})
+    assert drafts["elections"][0]["id"] == draft
 
 
 def test_the_warnings_of_a_draft_reach_the_program(club):
