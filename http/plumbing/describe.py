@@ -258,7 +258,7 @@ def route(
         operation = Operation(
             id="".join([first, *map(str.title, others)]),
             summary=summary.rstrip("."),
-            description=" ".join(text.split()),
+            description="\n\n".join(" ".join(paragraph.split()) for paragraph in text.split("\n\n")),
             method=verb.lower(),
             path=path,
             who=who,
