@@ -41,8 +41,10 @@ class AccountGuard:
     def complete(self, view: View, entry: Entry, changes: list[Change]) -> list[Change]:
         """Returns the changes of an entry of the batch, with those that a lost part would have led to."""
         event = self._bare.get(entry.index)
+        if event is None and entry.kind == "RecoveryCodeUsed":
+            return [without_overflow(view, change) for change in changes]
         if event is None:
-            return [without_overflow(view, one) for one in changes] if entry.kind == "RecoveryCodeUsed" else changes
+            return changes
         account = view.get(t.Account, self._tags[event.user]) if event.user in self._tags else None
         if account is None or account.user_id != event.user:
             return changes

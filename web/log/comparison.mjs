@@ -5,7 +5,7 @@ import { compareNodes } from "../lib/client/compare.mjs";
 import { acceptedRecoveries } from "../ui/api.mjs";
 import { notice, table } from "../ui/components.mjs";
 import { locale, t } from "../ui/i18n.mjs";
-import { html } from "../ui/page.mjs";
+import { html, nothing } from "../ui/page.mjs";
 import { comparePages } from "./pages.mjs";
 
 /** @import { Shown } from "../lib/client/compare.mjs" */
@@ -39,7 +39,7 @@ export function comparisonView({ nodes, members, signers, witnesses, size, pages
         ${pagesView(pages)}
         <h3>${t("log.witnesses")}</h3>
         <p>${t(witnesses.length ? "log.witnesses.unchecked" : "log.witnesses.none")}</p>
-        ${witnesses.length ? names(witnesses) : ""}
+        ${witnesses.length ? names(witnesses) : nothing}
       </div>
     </div>
   `;
