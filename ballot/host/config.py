@@ -159,6 +159,10 @@ class HostFolder:
         return self.keys / "shared" / "data_key"
 
     @property
+    def token_key(self) -> Path:
+        return self.keys / "shared" / "jwt_private"
+
+    @property
     def smtp_password(self) -> Path:
         return self.keys / "shared" / "smtp_password"
 

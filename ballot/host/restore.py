@@ -14,8 +14,10 @@ from typing import IO
 
 import msgspec
 import psycopg
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from psycopg import AsyncConnection
 
+from ..keys.certificates import pem
 from ..ledger.format.entry import Entry, EntryError
 from ..node.config import Settings
 from ..node.interrupted import settle_elections
@@ -89,6 +91,8 @@ def restore(
         confirm(head)
         _begin(folder)
         head.belongings.write_keys(folder)
+        # The old key would admit access tokens of logins that were ended after the backup, until they expire.
+        replace_file(folder.token_key, pem(Ed25519PrivateKey.generate()))
         # Whatever belonged to the old machine is chosen anew.
         config = msgspec.structs.replace(
             head.belongings.config, hosts=(), address="", backups="", proxy_address="", trusted_proxy=""

@@ -6,12 +6,14 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from ballot.client.api import Api
 from ballot.host.retention import records_in
 from ballot.host.servers import database, host_servers, node_settings
 from tests.support.club import VOTERS, sitting
 from tests.support.hosting import ADMIN, backup_key, needs_partners, outside_world, wait_until
 from tests.support.remedies import printed_command
 from tests.support.tampering import damage_files, flip_bits, zero
+from tests.support.town import refusal
 from tests.support.waiting import PATIENCE_S
 
 ADA, BOB, *_ = VOTERS
@@ -88,6 +90,23 @@ async def test_a_restore_decides_by_the_log_and_not_by_a_damaged_table(outside, 
     server.kill()
     report = outside.machine("new").ballot_host("restore", backup, "--yes", typed=backup_key(server.output.read_text()))
     assert '"Board" is cancelled' in report
+
+
+async def test_a_restore_lets_no_login_back_in_that_was_ended_after_the_backup(outside, server):
+    backup = shutil.copy(server.ballot_host("backup").strip(), outside.folder)
+    async with sitting(outside, server) as club:
+        token = club.admin.bearer
+        await club.admin.ask("DELETE", "/api/auth/sessions")
+        assert await refusal(club.admin.ask("GET", "/api/auth/me")) == "InvalidToken"
+    server.kill()
+    new = outside.machine("new")
+    new.ballot_host("restore", backup, "--yes", typed=backup_key(server.output.read_text()))
+    new.run()
+    async with sitting(outside, new) as club:
+        ended = Api(club.line)
+        ended.bearer = token
+        assert await refusal(ended.ask("GET", "/api/auth/me")) == "InvalidToken"
+        await club.open("Board")
 
 
 async def begin_election(outside, server):
