@@ -76,6 +76,8 @@ async def test_only_those_who_voted_after_the_backup_return(town):
     assert f"{datetime.fromisoformat(period['since']):%H:%M}" in minutes
     assert "lost any votes cast between" in minutes and "The organiser stated" in minutes
     assert "each further ballot together with" in minutes
+    # The log does not say who was told. With voting codes, the server may have no address at all.
+    assert "count only if they were cast again" in minutes and "were asked" not in minutes
     report = await town.audit()
     assert report.passed
     assert len(report.elections[0].result.poll.lost_periods) == 1
@@ -226,16 +228,22 @@ async def test_a_pause_ends_unused_proxies_and_both_sides_are_told(town):
     election, (giver, represented, holder, other) = await open_with(town, 4, proxies=2)
     proxies = town.organiser_account.api
     path = f"/api/elections/{b64(election)}/proxies"
+    voters = []
     for member in (giver, represented):
         given = await proxies.ask("POST", path, {"member": member.account.email, "holder": holder.account.email})
+        voters.append(given.json()["voter"])
     as_proxy = holder.another()
-    as_proxy.member = given.json()["voter"]
+    as_proxy.member = voters[1]
     await as_proxy.vote(election, 0)
-    await restore_town(town, pause=True)
+    backup = await back_up_town(town)
+    lost = holder.another()
+    lost.member = voters[0]
+    await lost.vote(election, 0)
+    await restore_town(town, backup, pause=True)
     shown = await town.organiser.resume(election)
     assert (shown["proxies_given"], shown["proxies_used"]) == (1, 1)
     told = [
-        "has ended" in await mail_to(town, member.account.email, "resumption")
+        "has ended, and any vote cast with it is lost" in await mail_to(town, member.account.email, "resumption")
         for member in (giver, represented, holder, other)
     ]
     assert told == [True, False, True, False]
