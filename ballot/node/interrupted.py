@@ -25,7 +25,7 @@ from ..projections.mail import mail_views
 from ..projections.scheme import node_scheme
 from ..voting import commands as c
 from ..voting.election.mail import CANCELLATION
-from ..voting.life_cycle import CANCELLED, DRAFT, OPEN, SCHEDULED, Status
+from ..voting.life_cycle import CANCELLED, DRAFT, OPEN, SCHEDULED, UNCOUNTED, Status
 from ..voting.scheme import DEFAULT_SCHEME
 from .compose import make_deps
 from .config import Settings
@@ -51,7 +51,8 @@ async def settle_elections(settings: Settings, *, pause: bool) -> list[str]:
                 if Status(status) in node_scheme(scheme or DEFAULT_SCHEME).endangered_by_restore
             ]
             obstacles = {election: await _stop(settings, services, election, pause=pause) for election in endangered}
-            return [await _follow_up(services, election, obstacles[election]) for election in endangered]
+            report = [await _follow_up(services, election, obstacles[election]) for election in endangered]
+            return report + await _warn_of_lost_paper(services)
 
 
 async def _stop(settings: Settings, services: Services, election: bytes, *, pause: bool) -> str:
@@ -108,6 +109,22 @@ async def _follow_up(services: Services, election: bytes, obstacle: str) -> str:
     about_mail = await _order_mail(services, row)
     about_repeat = await _repeat(services, row)
     return f'"{title}" is cancelled, because {reason} after the backup.{obstacle} {about_repeat} {about_mail}'
+
+
+async def _warn_of_lost_paper(services: Services) -> list[str]:
+    """Names the closed elections whose committees may have entered paper votes after the backup."""
+    warnings = []
+    for election, _, status in await services.ask(select, _ELECTIONS):
+        if Status(status) not in UNCOUNTED:
+            continue
+        row = await services.ask(known_election, election)
+        draft = await services.ask(services.draft, row)
+        if draft.paper or row.awaits_paper:
+            warnings.append(
+                f'"{draft.title}" had closed, and keeps its online votes. TELL ITS COMMITTEE to redo any later paper '
+                "ticks and paper ballots before the count. The server does not mail this."
+            )
+    return warnings
 
 
 async def _order_mail(services: Services, row: ElectionRow) -> str:

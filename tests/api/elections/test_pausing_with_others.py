@@ -164,6 +164,20 @@ async def test_mail_that_asks_people_to_vote_does_not_leave_during_a_pause(town)
     assert len(town.letters(to=member.account.email, kind="resumption")) == 1
 
 
+@pytest.mark.parametrize("pause", [False, True])
+async def test_the_operator_is_told_which_closed_elections_may_have_lost_paper_votes(town, pause):
+    election, _ = await open_with(town, 2, paper=True, count_waits=True)
+    without_paper, _ = await open_with(town, 2, count_waits=True)
+    for closing in (election, without_paper):
+        await town.organiser.close(closing)
+    backup = await back_up_town(town)
+    voter, _ = [unb64(line["id"]) async for line in town.organiser.voters(election)]
+    await town.organiser.tick_paper_voters(election, [voter])
+    report = await restore_town(town, backup, pause=pause)
+    assert report.count("TELL ITS COMMITTEE to redo any later paper ticks and paper ballots") == 1
+    await town.organiser.tick_paper_voters(election, [voter])
+
+
 async def test_a_member_on_paper_loses_no_vote_with_her_proxy(town):
     election, (giver, holder) = await open_with(town, 2, proxies=2, paper=True)
     proxy = await post(town, election, "/proxies", member=giver.account.email, holder=holder.account.email)
