@@ -16,7 +16,7 @@ from ...projections.db.rows import Connection
 from ...projections.elections import corrections, nominations, queries
 from ...projections.elections.contacts import current_contact
 from ...projections.elections.corrections import CorrectionRow
-from ...projections.elections.interruptions import backup_until_us
+from ...projections.elections.outages import backup_until_us
 from ...projections.elections.rounds import later_rounds
 from ...projections.elections.statements import LateStatement, late_statements
 from ...projections.elections.trustees import TrusteeRow

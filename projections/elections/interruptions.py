@@ -3,8 +3,7 @@
 A restore runs the ledger by itself, and serves nobody meanwhile. So it has a term of the log that holds only its work.
 """
 
-from ...ledger.format.entry import parse
-from ..db.rows import Connection, column, select
+from ..db.rows import Connection, column
 
 
 def is_paused(election: str) -> str:
@@ -32,16 +31,14 @@ AFTER_RESTORE = f"""(
 
 _TERM = "(select term from ledger_entry where index = interruptions.made_at)"
 RESTORE_TERMS = f"array(select {_TERM} from interruptions)"
-_LAST_IN_BACKUP = f"""
-select header, public from ledger_entry where index = (
-    select max(index) - 1 from ledger_entry where kind = 'ClusterRecovered' and index < (
-        select min(earlier.made_at) from elections
-        cross join lateral (
-            select stop.election, stop.made_at {_FROM_INTERRUPTION} order by stop.made_at desc limit 1) as newest
-        join interruptions as earlier on earlier.election = newest.election
-        where elections.election = %b and (earlier.made_at = newest.made_at or earlier.paused and not exists (
-            select from corrections where election = newest.election and kind = 'resumed'
-            and made_at between earlier.made_at and newest.made_at))))"""
+_INTERRUPTED_AT = f"""
+select coalesce(min(earlier.made_at), 0) from elections
+cross join lateral (
+    select stop.election, stop.made_at {_FROM_INTERRUPTION} order by stop.made_at desc limit 1) as newest
+join interruptions as earlier on earlier.election = newest.election
+where elections.election = %b and (earlier.made_at = newest.made_at or earlier.paused and not exists (
+    select from corrections where election = newest.election and kind = 'resumed'
+    and made_at between earlier.made_at and newest.made_at))"""
 
 REMINDER_TERMS = 3
 _TO_ANNOUNCE = f"""
@@ -52,14 +49,13 @@ where age = 0 or age between 1 and %b and (original.status = 'open' and {is_paus
     select from elections where election in (original.election, original.replaced_by, repeat) and status = 'draft'))"""
 
 
-async def backup_until_us(connection: Connection, election: bytes) -> int:
-    """Returns the time from which the committee must redo its work after a restore, or 0.
+async def interrupted_at(connection: Connection, election: bytes) -> int:
+    """Returns the entry at which a restore last stopped this election or the one that it repeats, or 0.
 
-    That is when the backup's log ends. If the election was still paused from an earlier restore, the earlier backup
-    counts.
+    If the election was still paused from an earlier restore, the earlier one counts.
     """
-    entries = await select(connection, _LAST_IN_BACKUP, (election,))
-    return parse(*entries[0]).time_us if entries else 0
+    [index] = await column(connection, _INTERRUPTED_AT, (election,))
+    return int(index)
 
 
 async def interrupted_before(connection: Connection, term_opened_at: int) -> list[bytes]:

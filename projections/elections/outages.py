@@ -10,6 +10,7 @@ from ...voting.outages import Outage, allows_double_votes
 from ...voting.scheme import DEFAULT_SCHEME, vote_kinds
 from ..db.rows import BytesArray, Connection, select
 from ..event_index import newest_by_kind
+from .interruptions import interrupted_at
 
 _RECOVERIES = """
 select previous.header, previous.public, recovery.header, recovery.public
@@ -29,6 +30,13 @@ class Losses(NamedTuple):
 async def read_outages(connection: Connection) -> list[Outage]:
     pairs = [(parse(*row[:2]), parse(*row[2:])) for row in await select(connection, _RECOVERIES)]
     return [Outage(recovery.index, previous.time_us, recovery.time_us) for previous, recovery in pairs]
+
+
+async def backup_until_us(connection: Connection, election: bytes) -> int:
+    """Returns the time from which the committee must redo its work after a restore, or 0."""
+    index = await interrupted_at(connection, election)
+    outages = await read_outages(connection)
+    return max((outage.since_us for outage in outages if outage.recovered_at < index), default=0)
 
 
 async def losses_of(connection: Connection, elections: Iterable[bytes]) -> Losses:

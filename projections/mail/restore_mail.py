@@ -10,8 +10,7 @@ from ...voting.drafts.draft import ElectionDraft
 from ...voting.vote_links import repeat_of
 from ..db.rows import BytesArray, Connection, column, select
 from ..elections import queries, trustees
-from ..elections.interruptions import backup_until_us
-from ..elections.outages import losses_of
+from ..elections.outages import backup_until_us, losses_of
 from ..elections.queries import ElectionRow
 
 _VOTERS = """
@@ -69,8 +68,8 @@ async def resumption_values(
     row = await queries.election(connection, election)
     assert row is not None, "elections stay for good"
     language = occasion.draft.language
-    backup_ends = [from_time(period.since) for period in (await losses_of(connection, [election])).periods]
-    until = _written(min([await backup_until_us(connection, election), *backup_ends]), occasion.draft)
+    first_loss = (await losses_of(connection, [election])).periods[0]
+    until = _written(from_time(first_loss.since), occasion.draft)
     states = {
         None: "vote_missing",
         False: "vote_kept",
