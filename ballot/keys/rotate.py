@@ -64,11 +64,12 @@ def rotate(folder: Path, kind: str, node: int = 0, *, finish: bool = False, give
 
 def _jwt(folder: Path, finish: bool) -> Sequence[str]:
     path = folder / "shared" / "jwt_private"
-    keys, now = load_token_keys(path.read_bytes()), time.time()
-    signing = next((key for key in reversed(keys) if key.signs_from <= now), keys[0])
+    keys = load_token_keys(path.read_bytes())
     if finish:
-        _replace(folder, path, dump_token_keys([signing]))
+        _replace(folder, path, pem(keys[-1].private))
         return [f"{ROLL}: tokens of the key before are refused from then on"]
+    now = time.time()
+    signing = next((key for key in reversed(keys) if key.signs_from <= now), keys[0])
     new = TokenKey(Ed25519PrivateKey.generate(), now + JWT_DELAY_S)
     _replace(folder, path, dump_token_keys([signing, new]))
     return [

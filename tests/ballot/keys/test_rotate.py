@@ -87,6 +87,16 @@ def test_a_new_token_key_signs_later_and_the_old_one_goes_when_that_is_asked_for
     assert pem(left.private) == pem(new.private)
 
 
+def test_finishing_at_once_takes_a_stolen_token_key_away(folder):
+    path = folder / "shared" / "jwt_private"
+    rotate(folder, "jwt")
+    _stolen, new = load_token_keys(path.read_bytes())
+    rotate(folder, "jwt", finish=True)
+    [left] = load_token_keys(path.read_bytes())
+    assert pem(left.private) == pem(new.private)
+    assert left.signs_from <= time.time()
+
+
 def test_what_an_older_data_key_sealed_still_opens_and_addresses_are_still_found(folder: Path) -> None:
     path = folder / "shared" / "data_key"
     old = Vault(path.read_bytes())
