@@ -252,3 +252,19 @@ async def test_trustees_who_come_apart_use_commands_and_pages_and_count_only_one
         assert await cy.does("count", "n", "y") == {"done": True}
         await says(phone, "The votes are counted.")
     await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
+
+
+@pytest.mark.extended
+async def test_the_command_prints_no_fingerprint_for_the_file_of_another_trustee(club, tmp_path, monkeypatch):
+    town, name = club.town, await club.draft("ada@example.org")
+    monkeypatch.setattr("ballot.people.prompts.ask_code", town.postbox.code)
+    tom, uma = (Terminal(town, name, tmp_path, trustee) for trustee in ("Tom", "Uma"))
+    await town.organiser.amend(unb64(name), {"scheme": "mixnet"})
+    for trustee in (tom, uma):
+        await town.organiser.invite_trustee(unb64(name), trustee.email, trustee.key.stem)
+    await uma.does("join", "y")
+    joined = await tom.does("join", "y")
+    assert await tom.does("join") == joined
+    tom.key = uma.key
+    refused = await tom.run("join", "y")
+    assert refused.exit_code == 1 and "is not the key that you enrolled" in refused.output

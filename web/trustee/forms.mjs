@@ -47,6 +47,7 @@ export function making(office, text = t("trustee.make.text")) {
 
 function have(office) {
   office.isMade = true;
+  office.made = null;
   office.page.update();
 }
 

@@ -26,6 +26,7 @@ from ....voting.anonymity import WARNINGS
 from ..client.key import Fingerprint
 from ..client.key_file import TrusteeFile, make_trustee_file, read_trustee_file
 from ..client.trustee import CountApproval, MixTrustee, SecondInput
+from ..voting.ceremony import TrusteeSecrets
 
 POLL_S, READ_AHEAD_S = 1.0, 2.0
 ACTIVITIES = {
@@ -70,9 +71,12 @@ class Visit:
         if not self.key.exists():
             await asyncio.to_thread(make_trustee_file, self.key, status["scope"], self.passphrase)
             tell(f"key made in {self.key}: keep it and its passphrase until a mail says to destroy them")
-        trustee = self._trustee(self.election, await self._read_key(status["scope"]))
+        key = await self._read_key(status["scope"])
+        trustee = self._trustee(self.election, key)
         if not own["enrolment"]:
             await trustee.enrol()
+        elif not unb64(own["enrolment"]).startswith(TrusteeSecrets(key.seed, unb64(key.scope)).public_keys):
+            raise NotReady(f"{self.key} is not the key that you enrolled: look for another file")
         if waiting := await self._make_key(trustee):
             tell("Run this again when the others have had their turn. It then prints the fingerprint.")
             return {"fingerprint": None, "waiting_for": waiting}

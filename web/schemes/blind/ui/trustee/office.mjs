@@ -24,6 +24,8 @@ export class Office extends Work {
   file = null;
   /** Whether a key was saved on this page, and waits to be tested. */
   isMade = false;
+  /** The fingerprint of a key in the file that this page saved. The first test takes no other file. @type {string | null} */
+  made = null;
   said = "";
   /** What a release would stand for: { board, key }. */
   found = null;
@@ -72,7 +74,9 @@ export class Office extends Work {
   }
 
   async saveKey() {
-    this.save(await writeKeyFile(await newKey(KEY_BITS), this.passphrase));
+    const key = await newKey(KEY_BITS);
+    this.save(await writeKeyFile(key, this.passphrase));
+    this.made = fingerprint(key);
   }
 
   save(text) {
@@ -83,7 +87,8 @@ export class Office extends Work {
   test() {
     return this.#do(async () => {
       const key = await this.#open();
-      if (this.own.status === "invited") await enrolKey(api, this.id, this.own.name, key);
+      const isExpected = !this.made || this.made === fingerprint(key);
+      if (this.own.status === "invited" && isExpected) await enrolKey(api, this.id, this.own.name, key);
       await this.load();
       const isIt = this.own.fingerprint === fingerprint(key);
       if (isIt) this.said = t("trustee.works");
@@ -130,6 +135,7 @@ export class Office extends Work {
 
   explain(error) {
     const { reason, message } = error;
+    if (reason === "another") return { field: "file", text: t("trustee.another") };
     if (reason) return { field: reason === "passphrase" ? reason : "file", text: t(`trustee.file.${reason}`) };
     return isFailedCheck(error)
       ? { field: "", text: t("trustee.untrusted", { detail: message }) }

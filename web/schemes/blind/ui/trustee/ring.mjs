@@ -24,11 +24,21 @@ export class Ring {
     return [...this.#keys.values()].map(({ text }) => text).join("");
   }
 
-  /** Takes the keys of a file. Throws KeyFileError. */
+  get fingerprints() {
+    return [...this.#keys.keys()];
+  }
+
+  /** Takes the keys of a file, and returns their fingerprints. Throws KeyFileError. */
   async read(file) {
     const blocks = file.match(BLOCKS);
     if (!blocks) throw new KeyFileError("file");
-    for (const text of blocks) this.#add(await this.lock.read(text), text);
+    const fingerprints = [];
+    for (const text of blocks) {
+      const key = await this.lock.read(text);
+      this.#add(key, text);
+      fingerprints.push(fingerprint(key));
+    }
+    return fingerprints;
   }
 
   async grow(count) {

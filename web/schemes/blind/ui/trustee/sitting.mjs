@@ -1,6 +1,7 @@
 // What a trustee does in a meeting: one file of keys, and for each vote a tap to give it a key and a tap to release that.
 
 import { bestStore } from "../../../../lib/client/store.mjs";
+import { KeyFileError } from "../../../../lib/cryptography/keyfile.mjs";
 import { api, shortForm } from "../../../../ui/api.mjs";
 import { annulment } from "../../../../ui/corrections.mjs";
 import { t } from "../../../../ui/i18n.mjs";
@@ -92,7 +93,9 @@ export class Sitting extends Office {
   }
 
   async saveKey() {
-    await this.#grow(new Ring(this.#store, this.#name, this.passphrase));
+    const ring = new Ring(this.#store, this.#name, this.passphrase);
+    await this.#grow(ring);
+    [this.made] = ring.fingerprints;
   }
 
   /** @param {Ring} ring */
@@ -107,11 +110,21 @@ export class Sitting extends Office {
       const kept = (await this.#store.load(this.#name))?.text;
       if (!kept && !this.file) throw Object.assign(new Error(), { reason: "nofile" });
       const ring = new Ring(this.#store, this.#name, this.passphrase);
-      for (const text of [kept, await this.file?.text()]) if (text !== undefined) await ring.read(text);
+      if (kept) await ring.read(kept);
+      if (this.file && !this.#mayBeOwn(await ring.read(await this.file.text()))) throw new KeyFileError("another");
       await ring.keep();
+      this.made = null;
       [this.ring, this.passphrase, this.file, this.kept] = [ring, "", null, ring.text];
       await this.#look();
     });
+  }
+
+  /** Tells whether a file with these keys may be this trustee's. @param {string[]} fingerprints */
+  #mayBeOwn(fingerprints) {
+    const lines = this.meeting.votes.flatMap(({ trustees }) => trustees);
+    const holders = lines.filter((line) => fingerprints.includes(line.fingerprint));
+    if (holders.length) return holders.some(({ user }) => user !== null);
+    return !this.made || fingerprints.includes(this.made);
   }
 
   /** A key for each vote that has none. When the file's keys are used up, it is saved again with more. */

@@ -2,7 +2,7 @@
 // A trustee's key file on this page. The browser keeps a copy under the same passphrase, so that a reload needs no file.
 
 import { KeyFileError, SHORTEST_PASSPHRASE } from "../../../../lib/cryptography/keyfile.mjs";
-import { base64url } from "../../../../lib/format/bytes.mjs";
+import { base64url, equal } from "../../../../lib/format/bytes.mjs";
 import { api } from "../../../../ui/api.mjs";
 import { saveFile } from "../../../../ui/files.mjs";
 import { t } from "../../../../ui/i18n.mjs";
@@ -19,6 +19,8 @@ export class KeyFile extends Work {
   file = null;
   /** Whether a file was saved, and waits to be tested. */
   isMade = false;
+  /** The seed in that file. The first test takes no other. @type {Uint8Array | null} */
+  made = null;
   /** @type {{text: string, publicKeys: Uint8Array} | undefined} The copy in this browser. */
   kept;
   /** @type {TrusteeKey | null} Once the passphrase has opened it. */
@@ -58,8 +60,9 @@ export class KeyFile extends Work {
     if (this.passphrase !== this.again) return this.refuse("again", t("trustee.differ"));
     return this.try(async () => {
       const { progress } = this.#session;
-      const text = await writeTrusteeFile({ scope: bytesOf(progress.scope), seed: newSeed() }, this.passphrase);
-      this.#save(text);
+      const seed = newSeed();
+      this.#save(await writeTrusteeFile({ scope: bytesOf(progress.scope), seed }, this.passphrase));
+      this.made = seed;
       [this.isMade, this.passphrase, this.again] = [true, "", ""];
     });
   }
@@ -83,8 +86,8 @@ export class KeyFile extends Work {
       if (text === undefined) throw new KeyFileError("nofile");
       const content = await readTrusteeFile(text, this.passphrase);
       const key = await TrusteeKey.derive(content);
-      const isOwn = base64url(content.scope) === progress.scope && (!own.enrolment || hasEnrolled(own, key.publicKeys));
-      if (!isOwn) throw new KeyFileError("another");
+      const isOwn = own.enrolment ? hasEnrolled(own, key.publicKeys) : !this.made || equal(this.made, content.seed);
+      if (!isOwn || base64url(content.scope) !== progress.scope) throw new KeyFileError("another");
       if (!own.enrolment) await enrol(api, id, own.name, key);
       this.kept = { text, publicKeys: key.publicKeys };
       await store.save(this.#records.key, this.kept);
@@ -96,6 +99,7 @@ export class KeyFile extends Work {
   /** Removes the key from this page and from this browser. */
   async forget() {
     [this.key, this.kept, this.isMade, this.file] = [null, undefined, false, null];
+    this.made = null;
     this.compared = [];
     for (const name of Object.values(this.#records)) await this.#session.store.remove(name);
   }
