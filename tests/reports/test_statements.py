@@ -313,6 +313,22 @@ def test_a_mail_says_who_is_in_the_runoff_and_how_an_instant_one_ended():
     assert "Round 2 · Votes \N{EN DASH} B: 5 · A: 4" in mail_of(decided(lettered("irv", "ABC", "4 A 3 B 2 CB")))
 
 
+@pytest.mark.parametrize(
+    "counted",
+    [
+        lettered("irv", "ABC", "4 A 1 BA 2 B 1 CB"),
+        lettered("stv", "ABC", "4 A 1 BA 2 B 1 CB"),
+        contest(Question("?", "star", ["A", "B"], 2), [((5, 0), 1), ((3, 4), 1)]),
+    ],
+    ids=["irv", "stv", "star"],
+)
+def test_a_winner_by_the_tie_break_does_not_win_with_votes_that_a_rival_had_too(counted):
+    record = decided(counted)
+    mail = mail_of(record)
+    assert sentences(record, "lead") == [] == page_sentences([record], "lead")[0]
+    assert "A is elected." in mail and "A and B were tied." in mail
+
+
 def test_a_winner_who_drew_with_a_rival_was_not_preferred_to_everybody():
     record = decided(lettered("schulze", "ABC", "2 ACB 1 BAC 1 CBA"))
     [lead] = sentences(record, "lead")

@@ -54,7 +54,7 @@ async def test_a_result_says_who_won_by_every_method_and_how_and_is_saved_as_a_p
             "Grace Hopper wins, preferred to each of the others.",
             "Grace Hopper wins with the grade “Good”: more than half of the voters gave this grade or a better one.",
             "Annie Easley wins with 308 points, 1 more than Dorothy Vaughan.",
-            "Ada Lovelace wins with 3 votes.",
+            "Ada Lovelace is elected.",
             "Ada Lovelace wins with 1 vote, 1 more than Grace Hopper. "
             "“olu? ade” has the most votes (3), but was only written in and cannot be elected.",
             "Ada Lovelace, Grace Hopper and Katherine Johnson are elected.",

@@ -60,8 +60,8 @@ def _by_totals(count: DecidingCount, name: str, has_shares: bool) -> Phrase | No
     if count.decisive_lots:
         is_level = any(tie.round == outcome.round and tie.broken_by == "lot" for tie in outcome.ties)
         return Phrase(f"charts.wins.{unit}.lot" if is_level and unit != "shares" else "charts.wins.lot", values)
-    if margin <= 0:
-        return None if unit == "shares" else Phrase(f"charts.wins.{unit}", values)
+    if margin <= 0:  # If there was a rival, the tie-break decided, and not these votes.
+        return None if unit == "shares" or outcome.runner_up is not None else Phrase(f"charts.wins.{unit}", values)
     if traits_of(count.question.method).has_finalists:
         return Phrase("charts.wins.final", values)
     if outcome.round > 1 and unit == "shares":

@@ -24,7 +24,7 @@ def test_a_tie_that_an_earlier_round_broke_is_no_lot():
     asked = Question("Chair?", "irv", ["Mira", "Joon", "Petra"], 3)
     outcome, said = told(asked, papers("3 M 2 J 1 PJ", "MJP", letters))
     assert not outcome.by_lot and " lot" not in said
-    assert said.startswith("Mira wins with 3 votes. Mira and Joon were tied. Joon had fewer votes in an earlier round")
+    assert said.startswith("Mira is elected. Mira and Joon were tied. Joon had fewer votes in an earlier round")
 
 
 @pytest.mark.parametrize("method", ["plurality", "approval", "irv", "stv", "schulze", "majority_judgement", "score"])

@@ -60,7 +60,8 @@ function byTotals({ question, outcome }, name, hasShares) {
     const isLevel = outcome.ties.some((tie) => tie.round === round && tie.broken_by === "lot");
     return phrase(isLevel && unit !== "shares" ? `charts.wins.${unit}.lot` : "charts.wins.lot", values);
   }
-  if (margin <= 0) return unit === "shares" ? null : phrase(`charts.wins.${unit}`, values);
+  // Without a margin over a rival, the tie-break decided, and not these votes.
+  if (margin <= 0) return unit === "shares" || runnerUp !== null ? null : phrase(`charts.wins.${unit}`, values);
   if (traitsOf(question.method).hasFinalists) return phrase("charts.wins.final", values);
   if (round > 1 && unit === "shares") {
     const label = phrase("charts.round", { round });
