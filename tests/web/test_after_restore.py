@@ -4,15 +4,17 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
-from tests.stories.people import confirm, look, press, says, vote
+from tests.stories.people import confirm, look, press, review, says, vote
 from tests.support.coded import in_days
 from tests.support.drafting import Committee, contest
 from tests.support.links import mailed_link
-from tests.support.restoring import restore_town
+from tests.support.pages.phones import sign_in
+from tests.support.restoring import back_up_town, restore_town
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 CAUSE = "restored from a backup"
+NO_POLLING = "globalThis.setInterval = () => 0"
 
 
 @pytest.mark.extended
@@ -62,6 +64,25 @@ async def test_an_old_link_gives_the_cause_and_leads_to_the_repeat_once_that_is_
         ticks = await public.locator(".levels .passed strong").all_inner_texts()
         assert len(ticks) == 4 and "The record is complete" not in ticks
         await look(public, "restored-check")
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("hears_in_time", [True, False])
+async def test_a_tab_from_before_the_restore_gives_the_cause_although_its_account_is_lost(pages, hears_in_time):
+    town = pages.town
+    email = f"{next(town.numbers)}@restored.example"
+    election = await town.open_for([email], scheme="open")
+    backup = await back_up_town(town)
+    async with pages.at(f"/vote/#{b64(election)}", "phone", script=NO_POLLING) as phone:
+        await sign_in(town, phone, email)
+        await review(phone, ["Apple"])
+        await restore_town(town, backup)
+        if not hears_in_time:
+            earlier = {"status": "open"}
+            await phone.route("**/status", lambda route: route.fulfill(json=earlier), times=1)
+        await press(phone, "Cast my vote")
+        await says(phone, "This vote was cancelled", CAUSE)
+        await look(phone, "restored-stale-tab")
 
 
 async def test_the_chair_is_warned_before_she_opens_the_repeat(pages, console):

@@ -482,7 +482,7 @@ export class Booth extends Paper {
   /** Without an answer, the ballot can still be sealed now and sent later. */
   async #hearOfChanges() {
     const fresh = await this.#status().catch((error) => (error.isRollback ? Promise.reject(error) : {}));
-    if (this.#differsByRestore(fresh)) await this.#takeStatus(fresh);
+    if (fresh.status === "cancelled" || this.#differsByRestore(fresh)) await this.#takeStatus(fresh);
     else this.#noteCorrections(fresh);
   }
 
@@ -657,8 +657,10 @@ export class Booth extends Paper {
       this.shown = { ...this.shown, after_restore: "resumed" };
       return this.show("lost");
     }
-    if (error.refusal === "ElectionCancelled") {
+    // A restore that cancels the vote may lose the voter's account too.
+    if (["ElectionCancelled", "NotOnRoll"].includes(error.refusal)) {
       const showCancelled = (fresh) => {
+        if (fresh.status !== "cancelled") return;
         [this.shown, this.problem] = [{ ...this.shown, ...fresh }, ""]; // It may name the vote that replaces this one.
         this.show("stopped");
       };
