@@ -107,3 +107,15 @@ def test_a_method_that_breaks_ties_itself_says_so_before_the_rule_for_ties():
     for fields, on_pages in zip(questions, run_in_page(script, "review", "contests", "election"), strict=True):
         for text in (*on_pages, " ".join(conditions(Question("?", **fields)))):
             assert [words for words in (earlier, scores) if words in text] == tie_breaks[fields["method"]]
+
+
+def test_a_paper_ballot_states_the_tie_break_before_the_lot():
+    tie_breaks = {"irv": "earlier rounds", "stv": "earlier rounds", "star": "five-point scores"}
+    questions = [question(method) for method in tie_breaks]
+    script = f"""const {{ ballotPaper, sheetWords }} = await import("./web/manage/paper/sheet.mjs");
+        const say = await sheetWords("en");
+        const classes = [{{ weight: 1, group: "" }}];
+        for (const question of {json.dumps(questions)})
+          answer(JSON.stringify(ballotPaper({{ title: "Board", questions: [question] }}, say, classes)));"""
+    for tie_break, paper in zip(tie_breaks.values(), run_in_page(script), strict=True):
+        assert paper.index(tie_break) < paper.index("draws lots")
