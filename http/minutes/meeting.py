@@ -38,7 +38,7 @@ from .people import attendance_table, substitute_table
 from .record import MeetingRecord, MinutesRecord, VoteRecord
 from .secrecy import secrecy_paragraph
 from .sheet import Fact, MinutesSheet
-from .sittings import sitting_facts, sitting_numbers
+from .sittings import is_unheld, sitting_facts, sitting_numbers, sitting_state
 from .votes import first_rounds_in, note, own_corrections
 
 MOST_ATTENDEES = 100
@@ -232,20 +232,26 @@ class MeetingSheet(MinutesSheet):
         ]
 
     def _proceedings(self) -> Iterator[Block]:
-        """Tells the business in the agenda's order. With several sittings, each has the part that it dealt with."""
+        """Tells the business in the agenda's order. With several sittings, each has the part that it dealt with.
+
+        Whatever is left belongs to the last one that was held, or still can be.
+        """
         meeting = self._meeting
         if not meeting.sittings:
             yield from chain.from_iterable(map(self._item, self._business.agenda))
             return
         sittings = sitting_numbers(self.record, meeting)
+        spans = (attendance.span for attendance in meeting.sittings)
+        last = max((span.sitting.number for span in spans if not is_unheld(meeting, span)), default=1)
         begun_items = set()
         for attendance in meeting.sittings:
             number = attendance.span.sitting.number
             heading = "minutes.sitting.second_call" if attendance.span.is_second_call else "minutes.sitting"
             yield HeadingBlock(self.words(heading, number=number))
+            yield from sitting_state(self, meeting, attendance.span)
             yield sitting_facts(self, meeting, attendance)
             for item in self._business.agenda:
-                parts = {name for name, _ in item.parts if sittings.get(name, len(meeting.sittings)) == number}
+                parts = {name for name, _ in item.parts if min(sittings.get(name, last), last) == number}
                 if parts:
                     yield from self._item(item, parts, is_continued=item.id in begun_items)
                     begun_items.add(item.id)

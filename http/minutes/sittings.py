@@ -1,23 +1,37 @@
 """What the minutes say of each sitting of a meeting that had several, and which business it dealt with."""
 
+from collections.abc import Iterator
 from datetime import datetime
 
 from ...ledger.format.base64url import b64
 from ...projections.meetings.past_presence import SittingAttendance
-from ...reports.document import FactsBlock
+from ...reports.document import FactsBlock, TextBlock
 from ...voting.definitions.moment import from_time, to_time
-from ...voting.meetings.sittings import sitting_at_time
+from ...voting.meetings.sittings import SittingSpan, sitting_at_time
 from .record import MeetingRecord, MinutesRecord
 from .sheet import Fact, MinutesSheet
 
 
+def is_unheld(meeting: MeetingRecord, span: SittingSpan) -> bool:
+    """Tells whether a sitting never began, and no longer can: the meeting is over, or another one was called."""
+    return not span.began_us and (meeting.view.state == "ended" or span.sitting.number < len(meeting.sittings))
+
+
 def sitting_numbers(record: MinutesRecord, meeting: MeetingRecord) -> dict[str, int]:
-    """Returns the sitting that dealt with each vote and item, by its id. Whatever is left belongs to the last one."""
+    """Returns the sitting that dealt with each vote and item, by its id. It omits whatever is left."""
     sittings = [attendance.span.sitting for attendance in meeting.sittings]
     times: dict[str, datetime | None] = {vote.id: vote.results.began for vote in record.votes}
     times |= {item.id: item.election.declared_at for item in record.without_vote}
     numbers = {b64(item.id): item.sitting for item in meeting.agenda.items if item.sitting}
     return numbers | {name: sitting_at_time(sittings, from_time(time)).number for name, time in times.items() if time}
+
+
+def sitting_state(sheet: MinutesSheet, meeting: MeetingRecord, span: SittingSpan) -> Iterator[TextBlock]:
+    """Says so if a sitting was only called."""
+    if not span.began_us:
+        yield TextBlock(
+            sheet.words("minutes.sitting.unheld" if is_unheld(meeting, span) else "minutes.sitting.awaited")
+        )
 
 
 def sitting_facts(sheet: MinutesSheet, meeting: MeetingRecord, attendance: SittingAttendance) -> FactsBlock:

@@ -326,3 +326,25 @@ async def test_a_procedural_motions_result_says_why_it_counts_without_a_quorum(c
     explanation = "did not make up a quorum. This procedural motion needed no quorum."
     assert explanation in decisions and explanation in proceedings
     assert proceedings.count("needed no quorum") == 1
+
+
+async def test_the_minutes_say_that_a_sitting_did_not_take_place(committee):
+    room = await Room.begun(committee, *WEIGHTS)
+    await committee.add_vote(room.id, contests=[contest("Treasurer", "Bo", unopposed=True)])
+    await room.adjourn()
+    await room.call(2, None, place="The library")
+    assert has_in_order(await room.minutes(), "Sitting 2", "has not begun yet", "The library", "Treasurer")
+    await room.ask("POST", "/end", {})
+    first, second = (await room.minutes()).split("Sitting 1")[1].split("Sitting 2")
+    assert "Treasurer" in first and "did not take place" not in first
+    assert "This sitting did not take place." in second and "Treasurer" not in second
+
+
+async def test_the_minutes_say_that_a_sitting_was_replaced_before_it_began(committee):
+    room = await Room.begun(committee, 1)
+    await room.adjourn()
+    await room.call(2, 2)
+    await room.call(3, None)
+    await room.resume(1)
+    minutes = await room.minutes()
+    assert has_in_order(minutes, "Sitting 2", "did not take place", "Sitting 3") and minutes.count("not take") == 1
