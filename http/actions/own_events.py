@@ -26,7 +26,7 @@ class OwnMember(msgspec.Struct, frozen=True):
     id: B64
     present: Annotated[bool | None, doc("Null for a member who never came.")]
     marked_at: Annotated[int, doc("The entry that says so, or 0.")]
-    by_committee: Annotated[bool, doc("It was the committee that marked the member as gone.")]
+    by_committee: Annotated[bool, doc("The committee marked the member as gone, other than by adjourning.")]
 
 
 class OwnEvent(msgspec.Struct, frozen=True):
@@ -152,7 +152,9 @@ class OwnListener:
     async def _member(self, member: bytes) -> OwnMember:
         mark = self._states.marks.get(member, Mark(member, 0, None))
         if mark.present is False and mark not in self._by_committee:
-            self._by_committee[mark] = await self._services.ask(member_changes.is_by_committee, mark)
+            self._by_committee[mark] = await self._services.ask(
+                member_changes.is_by_committee, self._states.meeting, mark
+            )
         return OwnMember(B64(member), mark.present, mark.at, self._by_committee.get(mark, False))
 
     def _listen_for(self, members: list[bytes]) -> None:

@@ -4,6 +4,8 @@ from typing import NamedTuple
 
 import msgspec
 
+from ...voting.readable import EventFilter
+from .. import event_index
 from ..db.rows import Connection, column, fetch, select
 
 
@@ -59,7 +61,11 @@ async def voters(connection: Connection, vote: bytes, since: int) -> list[tuple[
     return [(voter, at, online) for voter, at, online in await select(connection, query, (vote, since))]
 
 
-async def is_by_committee(connection: Connection, mark: Mark) -> bool:
-    """Whether the chair made this mark, and not the member."""
+async def is_by_committee(connection: Connection, meeting: bytes, mark: Mark) -> bool:
+    """Tells whether the chair made this mark, and neither the member nor an adjournment, which clears the room."""
+    wanted = EventFilter(frozenset(("MeetingAdjourned", "MeetingResumed")), meeting)
+    newest = await event_index.find(connection, wanted, 0, mark.at, 1, newest_first=True)
+    if any(entry.kind == "MeetingAdjourned" for entry, _ in await event_index.read(connection, newest)):
+        return False
     [public] = await column(connection, "select public from ledger_entry where index = %s", (mark.at,))
     return bool(msgspec.msgpack.decode(public).get("by"))

@@ -157,6 +157,9 @@ async def test_phones_and_the_projector_follow_a_corrected_sitting(pages: Pages,
         await says(sue.page, "The school")
         await committee.ask("POST", f"/meetings/{meeting}/resume", {})
         await says(wall, "No quorum yet")
+        await says(phone, "Tap “I am here” to take part in the votes.")
+        await expect(phone.locator("main")).not_to_contain_text("marked you as gone")
+        await look(phone, "phone-resumed")
     assert await sittings_of(committee, meeting) == [(2, "1/2", "The school")]
 
 

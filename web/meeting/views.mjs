@@ -291,10 +291,11 @@ function attendance(seat) {
       <span class="tag ${isHere ? "good" : "warn"}">${t(isHere ? "meeting.present" : "meeting.absent")}</span></span>
       ${change}</li>`;
   };
-  const isExpected = members.length === 1 && !(members[0].id in present) && !seat.proxies?.givenBy(members[0].id);
+  const isMarkedGone = members.some(({ id }) => seat.isMarkedGoneByChair(id));
+  const isExpected = members.length === 1 && !(seat.isHere || isMarkedGone || seat.proxies?.givenBy(members[0].id));
   return html`${members.length > 1 ? html`<p>${t("meeting.who")}</p>` : nothing}
     ${isExpected ? notice({ kind: "warn", text: t("meeting.tap", { button: t("meeting.arrive") }) }) : nothing}
-    ${members.some(({ id }) => seat.isMarkedGoneByChair(id)) ? notice({ kind: "warn", title: t("meeting.gone"), text: t("meeting.tap", { button: t("meeting.arrive") }) }) : nothing}
+    ${isMarkedGone ? notice({ kind: "warn", title: t("meeting.gone"), text: t("meeting.tap", { button: t("meeting.arrive") }) }) : nothing}
     ${members.every(({ guest }) => guest) ? html`<p>${t("meeting.guest")}</p>` : nothing}
     ${seat.lingering.map((member) => leaving(seat, member))}
     <ul class="card attendance">${members.map(line)}</ul>

@@ -134,3 +134,28 @@ async def test_a_visit_before_the_beginning_is_no_phone_unless_the_page_stays_op
     answer = await town.organiser_account.api.ask("GET", f"{path}/without-phone")
     assert answer.json()["members"] == [ids[oskar.email]]
     await chair.end()
+
+
+async def test_a_member_is_not_told_that_the_chair_marked_her_as_gone_by_adjourning(town: Town) -> None:
+    chair, [member, _] = await called(town, 2)
+    account = member.voter.account
+    path = f"/api/meetings/{b64(chair.meeting)}"
+
+    async def arrive() -> dict:
+        return (await account.api.ask("POST", f"{path}/attendance", {"present": True})).json()
+
+    async def mark_after(arrival: dict) -> tuple[bool, bool]:
+        async with aclosing(subscribe(account.api, lambda: f"{path}/events?own=1", None)) as events:
+            async for name, fields in events:
+                if name == "own" and fields["members"][0]["marked_at"] > arrival["index"]:
+                    return fields["members"][0]["present"], fields["members"][0]["by_committee"]
+        raise AssertionError("the stream ended")
+
+    await chair.begin()
+    arrival = await arrive()
+    await chair.adjourn()
+    await chair.resume()
+    assert await mark_after(arrival) == (False, False)
+    arrival = await arrive()
+    await chair.mark(unb64(arrival["voter"]), present=False)
+    assert await mark_after(arrival) == (False, True)
