@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from ...ledger.format.base64url import unb64
+from ...reports.catalogue import catalogue
 from ...reports.numbering import number_items
 from ...voting.definitions.moment import to_time
 from ...voting.drafts.draft import ElectionDraft
@@ -18,6 +19,7 @@ from ..meetings import meetings
 from ..meetings.agenda import agenda_at, as_invited, is_dropped
 from ..meetings.lineage import read_lineage
 from ..meetings.sittings import read_adjournments
+from ..results.amendments import amendment_mismatches
 from ..results.drafts import read_drafts
 from ..results.open_business import open_business_of
 
@@ -40,6 +42,12 @@ async def read_notice(
     if was_adjourned:
         entries = (await open_business_of(connection, private, meeting)).entries
         wordings = _open_wordings(entries, wordings, drafts, lineage)
+        unapplied = (await amendment_mismatches(connection, private, election, lineage)).unapplied
+        warning = catalogue(settings.language)("decision.amendment.unapplied")
+        for vote in dict.fromkeys(unb64(entry.vote) for entry in entries if entry.vote):
+            if vote in unapplied and (item := _item_of(vote, lineage)) in wordings:
+                amendments = (_last_wording(amendment, drafts, lineage) for amendment in unapplied[vote])
+                wordings[item] = "\n".join([wordings[item], warning, *amendments])
     present, members = await meetings.headcount(connection, election)
     return MeetingNotice(
         sitting=sitting.number,
@@ -56,6 +64,12 @@ async def read_notice(
 def _item_of(vote: bytes, lineage: Lineage) -> bytes:
     """Returns the vote that this one repeats or continues, whose number it keeps."""
     return lineage.ancestry(vote)[-1]
+
+
+def _last_wording(amendment: bytes, drafts: Mapping[bytes, ElectionDraft], lineage: Lineage) -> str:
+    """Words a carried amendment as its last round put it, without the title that a further round gets."""
+    *_, draft = (drafts[vote] for vote in drafts if amendment in lineage.ancestry(vote))
+    return item_wording("" if draft.first_round else draft.title, draft.description, draft.questions)
 
 
 async def _numbers(

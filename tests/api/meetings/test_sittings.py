@@ -348,3 +348,30 @@ async def test_the_minutes_say_that_a_sitting_was_replaced_before_it_began(commi
     await room.resume(1)
     minutes = await room.minutes()
     assert has_in_order(minutes, "Sitting 2", "did not take place", "Sitting 3") and minutes.count("not take") == 1
+
+
+async def test_the_notice_gives_a_carried_amendment_until_its_motion_is_reworded(committee):
+    room = await Room.planned(committee, quorum=1, quorum_by="weight")
+    levy = await room.add_vote(motion("That the levy be 900"))
+    await room.begin(1)
+    await room.hold(await room.add_vote(motion("Replace 900 by 600"), amends=levy.id))
+    await room.hold(await room.add_vote(motion("Add: a month"), amends=levy.id), {1: [[1]]})
+    await room.adjourn()
+    await room.call(2, 5)
+    warning = "An amendment was carried, but the wording of this motion was not changed to include it."
+    assert await room.notice() == [("1", f"That the levy be 900\n{warning}\nReplace 900 by 600")]
+    mail = (await Vote(committee, room.id).post("/mail/preview", kind="meeting"))["text"]
+    assert has_in_order(mail, "Shares needed for a quorum: 5", "levy be 900", "Replace 900 by 600")
+    await levy.patch(title="That the levy be 600", questions=[motion("That the levy be 600")])
+    assert await room.notice() == [("1", "That the levy be 600")]
+
+
+async def test_the_notice_gives_the_carried_amendment_of_a_motion_that_had_no_quorum(committee):
+    room = await Room.begun(committee, *WEIGHTS)
+    levy = await room.add_vote(motion("That the levy be 900"))
+    await room.hold(await room.add_vote(motion("Replace 900 by 600"), amends=levy.id))
+    await room.mark(4, present=False)
+    assert await room.hold(levy) == "no_quorum"
+    await room.adjourn()
+    [(_, wording)] = await room.notice()
+    assert has_in_order(wording, "levy be 900", "An amendment was carried", "Replace 900 by 600")
