@@ -24,9 +24,9 @@ from ...reports.document import (
 from ...reports.influence import Influence
 from ...reports.statements import statements_of
 from ...reports.statements.decision import unopposed_statement
-from ...reports.statements.doubts import effect_of
+from ...reports.statements.doubts import effect_of, missed_quorum_statements
 from ...reports.statements.model import only
-from ...reports.wording import value_text, worded
+from ...reports.wording import lines_of, value_text, worded
 from ...voting.scheme import is_named_vote, scheme_named
 from ...voting.seating.unopposed import UnopposedResult
 from ..actions.scheme import actions_of
@@ -131,9 +131,14 @@ class MinutesSheet(VoteWriter):
         return found
 
     def _caveats(self, vote: VoteRecord, number: int) -> Iterator[str]:
-        """The warnings of the round that decided, and which rounds the organiser changed."""
+        """Words the last round's warnings, the missed quorum of any other that gave a seat, and changed rounds."""
         rounds = vote.results.rounds[number] if vote.results.rounds else []
-        last = next((held for held in self.record.votes if rounds and held.id == rounds[-1].election), None)
+        votes = {own.id: own for own in self.record.votes}
+        for ordinal, summary in enumerate(rounds[:-1], 1):
+            has_elected = any(seat.round == ordinal for seat in vote.results.decision_of(number).seats)
+            if has_elected and (earlier := votes.get(summary.election)):
+                yield from lines_of(self.words, list(missed_quorum_statements(earlier.results, summary.question)))
+        last = votes.get(rounds[-1].election) if rounds else None
         yield from self.warnings(last, rounds[-1].question) if last else self.warnings(vote, number)
         for change in only(statements_of(vote.results, number), "change"):
             yield worded(self.words, replace(change, more=[]))

@@ -23,9 +23,7 @@ def doubt_statements(record: ResultRecord, number: int) -> Iterator[ResultStatem
         yield state("warning", "doubt", phrase("charts.double_votes"))
     if record.poll.broke_rule:
         yield state("warning", "doubt", phrase("charts.broke_rule"))
-    if record.poll.has_quorum is False and record.decision_of(number).verdict != "no_quorum":
-        exemption = [phrase("charts.quorum.procedural")] if record.poll.is_procedural else []
-        yield state("warning", "doubt", with_round(record, number, phrase("charts.quorum.absent")), *exemption)
+    yield from missed_quorum_statements(record, number)
     if record.at_opening and (other := record.at_opening[number]):
         verdict = _other_verdict(other.verdict, record.decision_of(number))
         yield state("warning", "doubt", phrase(f"charts.opening.{other.of}", voters=other.voters, verdict=verdict))
@@ -39,6 +37,13 @@ def doubt_statements(record: ResultRecord, number: int) -> Iterator[ResultStatem
             yield state("warning", "doubt", phrase("decision.unfinished.count", count=count), effect_of(influence))
         else:
             yield state("figure", "trust", phrase("decision.unfinished.count", count=count), effect_of(influence))
+
+
+def missed_quorum_statements(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
+    """Warns that this round lacked the meeting's quorum, unless that is the verdict."""
+    if record.poll.has_quorum is False and record.decision_of(number).verdict != "no_quorum":
+        exemption = [phrase("charts.quorum.procedural")] if record.poll.is_procedural else []
+        yield state("warning", "doubt", with_round(record, number, phrase("charts.quorum.absent")), *exemption)
 
 
 def _other_verdict(verdict: Verdict, decision: Decision) -> Phrase:

@@ -350,6 +350,24 @@ async def test_the_minutes_say_that_a_sitting_was_replaced_before_it_began(commi
     assert has_in_order(minutes, "Sitting 2", "did not take place", "Sitting 3") and minutes.count("not take") == 1
 
 
+@pytest.mark.parametrize(("inquorate_round", "label"), [(1, "Round 1: "), (2, "")])
+async def test_the_decisions_warn_of_each_round_that_elected_somebody_without_a_quorum(
+    committee, inquorate_round, label
+):
+    room = await Room.begun(committee, 1, 2, needs_quorum=False)
+    rules = {"seats": 2, "needs": ">=3/4", "ties": "open"}
+    board = await committee.add_vote(
+        room.id, contests=[contest("Board", "Ada", "Bo", "Cy", max_choices=2, rules=rules)]
+    )
+    await room.mark(4, present=inquorate_round != 1)
+    await room.hold(board, {1: [[0, 1]], 2: [[0, 2]]} | ({} if inquorate_round == 1 else {4: [[0]]}))
+    await room.mark(4, present=inquorate_round != 2)
+    await room.hold(await board.make("/second-round"))
+    decisions = (await room.minutes()).split("Began")[0]
+    warning = f"Rounds of voting: 2. {label}Those present and entitled to this vote did not make up a quorum."
+    assert warning in decisions and decisions.count("quorum") == 1, decisions
+
+
 async def test_the_notice_gives_a_carried_amendment_until_its_motion_is_reworded(committee):
     room = await Room.planned(committee, quorum=1, quorum_by="weight")
     levy = await room.add_vote(motion("That the levy be 900"))
