@@ -199,6 +199,26 @@ async def test_a_stale_form_does_not_overwrite_a_colleagues_sitting(town, consol
     assert await sittings_of(committee, meeting) == [(2, 2, "The school")]
 
 
+@pytest.mark.extended
+async def test_a_desk_at_the_ending_can_change_a_sitting_that_a_colleague_called(town, console) -> None:
+    committee = await Committee.of(town)
+    meeting = await committee.meeting(quorum=3)
+    await add_motion(committee, meeting, "Buy a van")
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await page.click("#open-ending")
+        await committee.ask("POST", f"/meetings/{meeting}/adjourn", {})
+        await committee.ask("PUT", f"/meetings/{meeting}/sittings/2", {"quorum": 2, "place": "The school"})
+        await says(page, "Resume the meeting")
+        await expect(page.get_by_role("button", name="Change the date, place or quorum")).to_be_visible()
+        await look(page, "ending-adjourned")
+        await press(page, "Change the date, place or quorum")
+        await page.get_by_label("Place").fill("The library")
+        await confirm(page, "Save")
+        await expect(page.locator("dialog[open]")).to_have_count(0)
+    assert await sittings_of(committee, meeting) == [(2, 2, "The library")]
+
+
 async def test_a_second_call_keeps_everybody_present(town, console) -> None:
     committee = await Committee.of(town)
     meeting = await committee.meeting(["Di"], quorum=8, quorum_by="weight", needs_quorum=True)

@@ -120,12 +120,19 @@ export class Adjournment {
       : nothing;
     return {
       ...card,
-      tools: linkButton(t(sitting ? "sitting.change" : "sitting.another_day"), nextSitting.open),
+      tools: this.sittingLink(),
       buttons: [
         mustTell ? [tell, this.resume("plain")] : [this.resume(), tell],
         business.openCount ? nothing : steps.end("plain"),
       ],
     };
+  }
+
+  /** Draws the link to the next sitting's date, place and quorum, for an adjourned meeting. */
+  sittingLink() {
+    if (this.desk.isObserver) return nothing;
+    const label = comingSitting(this.business.meeting) ? "sitting.change" : "sitting.another_day";
+    return linkButton(t(label), this.nextSitting.open);
   }
 
   /** Draws the button that resumes the meeting. It asks first if that is early, since the sitting is then fixed. @param {import("../controls.mjs").Kind} kind */

@@ -33,8 +33,8 @@ export function endingCard(steps, adjournment) {
     line(steps, vote, t("desk.left.vacant", { count: seats }), t("desk.fate.vacant")),
   );
   const electsWithoutQuorum = kinds.includes("declare") && meeting.presence.has_quorum === false;
-  const mayMove =
-    !(desk.isObserver || business.runningVote || meeting.adjourned_at) && meeting.presence.has_quorum !== false;
+  const mayMove = !(desk.isObserver || business.runningVote) && meeting.presence.has_quorum !== false;
+  const move = mayMove ? linkButton(t("sitting.move"), adjournment.move) : nothing;
   const isDone = !subjects.length;
   const onward = isDone ? nothing : steps.onward("");
   const first = meeting.adjourned_at ? adjournment.resume() : onward;
@@ -47,7 +47,7 @@ export function endingCard(steps, adjournment) {
       steps.runningNotice(),
       electsWithoutQuorum ? notice({ kind: "warn", text: t("chair.end.inquorate") }) : nothing,
     ],
-    tools: mayMove ? linkButton(t("sitting.move"), adjournment.move) : nothing,
+    tools: meeting.adjourned_at ? adjournment.sittingLink() : move,
     buttons:
       desk.isObserver || business.runningVote
         ? first
