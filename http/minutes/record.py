@@ -14,7 +14,7 @@ from ...projections.elections.related import conclusion_times
 from ...projections.elections.remarks import newest_remarks
 from ...projections.meetings import agenda, meetings
 from ...projections.meetings.lineage import read_lineage
-from ...projections.meetings.past_presence import SittingAttendance, attendance_by_sitting, presence_at_declarations
+from ...projections.meetings.past_presence import SittingAttendance, read_past_presence
 from ...projections.meetings.sittings import read_adjournments
 from ...projections.results import decisions
 from ...projections.results.decisions import rulings_of
@@ -92,6 +92,7 @@ class MeetingRecord:
     `names` has those of the members who came, by their email addresses. `newest` has corrected members' ids.
     `left_open` is the business that was still due when the meeting ended. `departures` are those from unopposed items
     that then started again with new candidates. `sittings` is empty unless there were several.
+    `declarations` has the presence when each unopposed item was declared.
     """
 
     view: MeetingView
@@ -113,6 +114,7 @@ class MeetingRecord:
     left_open: Sequence[BusinessEntry] = ()
     is_list_erased: bool = False
     sittings: Sequence[SittingAttendance] = ()
+    declarations: Mapping[bytes, Presence] = field(default_factory=dict)
     departures: Mapping[str, Sequence[RulingView]] = field(default_factory=dict)
 
 
@@ -148,8 +150,7 @@ async def read_record(services: Services, req: Request, user: bytes, election: b
     record = replace(record, organisation=shown.organised_by or branding.name, site=services.settings.site)
     elections = record.meeting.view.votes if record.meeting else [shown]
     settled = [own for own in elections if (own.unopposed or own.vacancies) and not own.eid]
-    meeting = await services.ask(meetings.meeting, election)
-    presences = await services.ask(presence_at_declarations, meeting) if meeting else {}
+    presences = record.meeting.declarations if record.meeting else {}
     record = replace(record, without_vote=[await _without_vote(services, own, presences) for own in settled])
     record = replace(record, votes=[await _with_earlier_decisions(services, vote) for vote in record.votes])
     held = [bytes(shown.id), *(bytes(vote.election.id) for vote in record.votes)]
@@ -226,8 +227,8 @@ async def _meeting(services: Services, req: Request, user: bytes, election: byte
     came = await services.ask(total_attendance, stored)
     lineage = await services.ask(read_lineage, election)
     meeting = MeetingRecord(view, minutes.attended, lineage, written, adjournments=adjournments, total_attendance=came)
-    if stored.later_sittings:
-        meeting = replace(meeting, sittings=await services.ask(attendance_by_sitting, stored))
+    past = await services.ask(read_past_presence, stored)
+    meeting = replace(meeting, sittings=past.sittings, declarations=past.declarations)
     if view.ended_at:
         meeting = replace(meeting, left_open=(await services.ask(open_business_of, services.private, stored)).entries)
     shown = {vote.id: vote for vote in view.votes}

@@ -41,6 +41,13 @@ class SittingAttendance(NamedTuple):
     in_person: int
 
 
+class PastPresence(NamedTuple):
+    """`sittings` is empty unless there were several, and `declarations` if no sitting has a quorum."""
+
+    sittings: list[SittingAttendance]
+    declarations: dict[bytes, Presence]
+
+
 class _History(NamedTuple):
     """The entries that changed a meeting's list, everybody's stays, and the newest id of each replaced member."""
 
@@ -61,9 +68,21 @@ async def _read_history(connection: Connection, meeting: bytes) -> _History:
     return _History(meeting, entries, stays, await newest_ids(connection, meeting))
 
 
-async def attendance_by_sitting(connection: Connection, meeting: meetings.MeetingRow) -> list[SittingAttendance]:
-    """Counts the members as the list had them when each sitting ended."""
+async def read_past_presence(connection: Connection, meeting: meetings.MeetingRow) -> PastPresence:
+    """Reads the log once, and only if there is something to count."""
+    has_quorum = any(sitting.quorum for sitting in meeting.sittings)
+    items = [vote for vote in await queries.votes_of(connection, meeting.election) if has_quorum and vote.declared_us]
+    if not (items or meeting.later_sittings):
+        return PastPresence([], {})
     history = await _read_history(connection, meeting.election)
+    sittings = await _attendance_by_sitting(connection, meeting, history) if meeting.later_sittings else []
+    return PastPresence(sittings, await _presence_at_declarations(connection, meeting, history, items))
+
+
+async def _attendance_by_sitting(
+    connection: Connection, meeting: meetings.MeetingRow, history: _History
+) -> list[SittingAttendance]:
+    """Counts the members as the list had them when each sitting ended."""
     sittings = []
     for span in await read_spans(connection, meeting):
         weights = await history.weights_at(span.ended_us or LATEST_US)
@@ -76,14 +95,11 @@ async def attendance_by_sitting(connection: Connection, meeting: meetings.Meetin
     return sittings
 
 
-async def presence_at_declarations(connection: Connection, meeting: meetings.MeetingRow) -> dict[bytes, Presence]:
-    """Returns the presence for each declared item, counted as for a vote. It is empty if no sitting has a quorum."""
-    election = meeting.election
-    items = [vote for vote in await queries.votes_of(connection, election) if vote.declared_us]
-    if not (items and any(sitting.quorum for sitting in meeting.sittings)):
-        return {}
-    history = await _read_history(connection, election)
-    exclusions = await meetings.excluded_by_vote(connection, election)
+async def _presence_at_declarations(
+    connection: Connection, meeting: meetings.MeetingRow, history: _History, items: Sequence[queries.ElectionRow]
+) -> dict[bytes, Presence]:
+    """Returns the presence for each of these declared items, counted as for a vote."""
+    exclusions = await meetings.excluded_by_vote(connection, meeting.election)
     presences = {}
     for item in items:
         excluded = {history.newest.get(voter, voter) for voter in exclusions.get(item.election, ())}
