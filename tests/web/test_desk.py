@@ -37,7 +37,7 @@ async def open_next(page: Page, committee: Committee, meeting: str) -> Vote:
 
 
 async def a_tie_is_left_for_later(page: Page, committee: Committee, meeting: str) -> None:
-    await says(page, "In a tie, the computer draws lots.")
+    await says(page, "If a tie remains, the computer draws lots.")
     await is_all_in_sight(page, "lot")
     await press(page, "Change the tie rule")
     await page.get_by_label("It is settled after the count").check()
