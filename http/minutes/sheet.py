@@ -145,12 +145,16 @@ class MinutesSheet(VoteWriter):
 
     def unopposed_verdict(self, position: UnopposedResult) -> str:
         statement = unopposed_statement(position.decision)
-        declared = {vote.id: vote for vote in self.record.without_vote if vote.election.declared_at}
-        item = declared.get(position.decision.rounds[0].election)
+        items = {vote.id: vote for vote in self.record.without_vote}
+        item = items.get(position.decision.rounds[0].election)
+        meeting = self.record.meeting
         if item and statement.key == "decision.unopposed":
-            statement = replace(statement, key="minutes.declared")
+            if item.election.declared_at:
+                statement = replace(statement, key="minutes.declared")
+            elif meeting and meeting.view.state != "ended":
+                statement = replace(statement, key="minutes.undeclared")
         lines = [worded(self.words, *self.with_by_elections([statement], position.decision))]
-        if item and item.presence and item.presence.has_quorum is False:
+        if item and item.election.declared_at and item.presence and item.presence.has_quorum is False:
             lines.append(self.words("minutes.inquorate.declaration"))
         return "\n".join(lines)
 

@@ -1,9 +1,9 @@
 """Reads what an invitation to a meeting says now. Mails and letters take it from here."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from ...ledger.format.base64url import unb64
-from ...reports.catalogue import catalogue
+from ...reports.catalogue import Catalogue, catalogue
 from ...reports.numbering import number_items
 from ...voting.definitions.moment import to_time
 from ...voting.drafts.draft import ElectionDraft
@@ -19,7 +19,7 @@ from ..meetings import meetings
 from ..meetings.agenda import agenda_at, as_invited, is_dropped
 from ..meetings.lineage import read_lineage
 from ..meetings.sittings import read_adjournments
-from ..results.amendments import amendment_mismatches
+from ..results.amendments import AmendmentMismatches, amendment_mismatches
 from ..results.drafts import read_drafts
 from ..results.open_business import open_business_of
 
@@ -42,12 +42,12 @@ async def read_notice(
     if was_adjourned:
         entries = (await open_business_of(connection, private, meeting)).entries
         wordings = _open_wordings(entries, wordings, drafts, lineage)
-        unapplied = (await amendment_mismatches(connection, private, election, lineage)).unapplied
-        warning = catalogue(settings.language)("decision.amendment.unapplied")
+        mismatches = await amendment_mismatches(connection, private, election, lineage)
+        words = catalogue(settings.language)
         for vote in dict.fromkeys(unb64(entry.vote) for entry in entries if entry.vote):
-            if vote in unapplied and (item := _item_of(vote, lineage)) in wordings:
-                amendments = (_last_wording(amendment, drafts, lineage) for amendment in unapplied[vote])
-                wordings[item] = "\n".join([wordings[item], warning, *amendments])
+            if (item := _item_of(vote, lineage)) in wordings:
+                warnings = _amendment_warnings(words, mismatches, vote, drafts, lineage)
+                wordings[item] = "\n".join([wordings[item], *warnings])
     present, members = await meetings.headcount(connection, election)
     return MeetingNotice(
         sitting=sitting.number,
@@ -64,6 +64,21 @@ async def read_notice(
 def _item_of(vote: bytes, lineage: Lineage) -> bytes:
     """Returns the vote that this one repeats or continues, whose number it keeps."""
     return lineage.ancestry(vote)[-1]
+
+
+def _amendment_warnings(
+    words: Catalogue,
+    mismatches: AmendmentMismatches,
+    motion: bytes,
+    drafts: Mapping[bytes, ElectionDraft],
+    lineage: Lineage,
+) -> Iterator[str]:
+    """Yields the lines that say where a motion's wording disagrees with its amendments."""
+    if motion in mismatches.undone:
+        yield words("decision.amendment.undone")
+    if motion in mismatches.unapplied:
+        yield words("decision.amendment.unapplied")
+        yield from (_last_wording(amendment, drafts, lineage) for amendment in mismatches.unapplied[motion])
 
 
 def _last_wording(amendment: bytes, drafts: Mapping[bytes, ElectionDraft], lineage: Lineage) -> str:

@@ -393,3 +393,24 @@ async def test_the_notice_gives_the_carried_amendment_of_a_motion_that_had_no_qu
     await room.adjourn()
     [(_, wording)] = await room.notice()
     assert has_in_order(wording, "levy be 900", "An amendment was carried", "Replace 900 by 600")
+
+
+async def test_the_notice_warns_of_wording_from_an_annulled_amendment(committee):
+    room = await Room.begun(committee, *WEIGHTS)
+    levy = await room.add_vote(motion("That the levy be 900"))
+    amendment = await room.add_vote(motion("Replace 900 by 600"), amends=levy.id)
+    await room.hold(amendment)
+    await levy.patch(title="That the levy be 600", questions=[motion("That the levy be 600")])
+    await amendment.make("/annul", reason="Guests voted.")
+    await room.adjourn()
+    wording = dict(await room.notice())["1"]
+    assert has_in_order(wording, "levy be 600", "an amendment that was later annulled")
+
+
+async def test_minutes_between_sittings_elect_nobody_who_was_not_declared(committee):
+    room = await Room.begun(committee, *WEIGHTS)
+    await committee.add_vote(room.id, contests=[contest("Treasurer", "Bo", unopposed=True)])
+    await room.adjourn()
+    await room.call(2, 5)
+    minutes = await room.minutes()
+    assert "Unopposed, but not yet declared elected: Bo." in minutes and "Elected unopposed" not in minutes

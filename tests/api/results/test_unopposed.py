@@ -148,7 +148,7 @@ async def test_a_position_that_the_meeting_drops_elects_nobody(town):
     await society.nominate(ADA)
     await society.confirm()
     [vote] = (await society.ask("POST", f"{path}/begin", {}))["votes"]
-    assert "Elected unopposed" in await society.minutes()
+    assert "Unopposed, but not yet declared" in await society.minutes()
     await society.ask("DELETE", f"/api/elections/{vote['id']}")
     await society.ask("POST", f"{path}/end", {})
     assert "Elected unopposed" not in await society.minutes()
