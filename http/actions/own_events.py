@@ -26,7 +26,7 @@ class OwnMember(msgspec.Struct, frozen=True):
     id: B64
     present: Annotated[bool | None, doc("Null for a member who never came.")]
     marked_at: Annotated[int, doc("The entry that says so, or 0.")]
-    by_committee: Annotated[bool, doc("The committee marked the member as gone, other than by adjourning.")]
+    by_committee: Annotated[bool, doc("The committee marked the member as gone, since the last adjournment ended.")]
 
 
 class OwnEvent(msgspec.Struct, frozen=True):

@@ -1,5 +1,6 @@
 """What has changed for a meeting's members since a given entry, so that only their own phones need to be told."""
 
+import sys
 from typing import NamedTuple
 
 import msgspec
@@ -62,10 +63,11 @@ async def voters(connection: Connection, vote: bytes, since: int) -> list[tuple[
 
 
 async def is_by_committee(connection: Connection, meeting: bytes, mark: Mark) -> bool:
-    """Tells whether the chair made this mark, and neither the member nor an adjournment, which clears the room."""
+    """Tells whether the chair made this mark since the meeting last resumed. An adjournment clears the whole room."""
     wanted = EventFilter(frozenset(("MeetingAdjourned", "MeetingResumed")), meeting)
-    newest = await event_index.find(connection, wanted, 0, mark.at, 1, newest_first=True)
-    if any(entry.kind == "MeetingAdjourned" for entry, _ in await event_index.read(connection, newest)):
-        return False
+    newest = await event_index.find(connection, wanted, 0, sys.maxsize, 1, newest_first=True)
+    for entry, _ in await event_index.read(connection, newest):
+        if entry.kind == "MeetingAdjourned" or entry.index > mark.at:
+            return False
     [public] = await column(connection, "select public from ledger_entry where index = %s", (mark.at,))
     return bool(msgspec.msgpack.decode(public).get("by"))

@@ -159,3 +159,6 @@ async def test_a_member_is_not_told_that_the_chair_marked_her_as_gone_by_adjourn
     arrival = await arrive()
     await chair.mark(unb64(arrival["voter"]), present=False)
     assert await mark_after(arrival) == (False, True)
+    await chair.adjourn()
+    await chair.resume()
+    assert await mark_after(arrival) == (False, False)
