@@ -16,8 +16,10 @@ from ..elections.queries import ElectionRow
 _VOTERS = """
 select asked.voter,
        (select online and voted_at < %(resumed_at)b from participation where eid = %(eid)b and voter = asked.voter),
-       exists (select from proxies where election = %(election)b and voter = asked.voter and paused_at > %(since)b)
+       exists (select from proxies where election = %(election)b and voter = asked.voter and paused_at > 0
+               and (paused_at > %(since)b or (holder is null and coalesce(held, 0) = 0)))
 from unnest(%(voters)b::bytea[]) as asked (voter)"""
+"""A proxy that an earlier restore ended is told again until there is a new one, because that mail may not have left."""
 _PREVIOUS_RESUMPTION = """
 select made_at from corrections where election = %b and kind = 'resumed' order by made_at desc offset 1 limit 1"""
 

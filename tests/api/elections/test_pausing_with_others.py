@@ -114,6 +114,25 @@ async def test_a_second_restore_does_not_hide_what_the_first_one_lost(town):
     assert moment(from_time(datetime.fromisoformat(first)), UTC, "en") in text
 
 
+async def test_a_second_restore_tells_of_an_ended_proxy_again_unless_it_was_given_anew(town):
+    election, members = await open_with(town, 4, proxies=1)
+    first_pair = {"member": members[0].account.email, "holder": members[1].account.email}
+    second_pair = {"member": members[2].account.email, "holder": members[3].account.email}
+    for pair in (first_pair, second_pair):
+        await post(town, election, "/proxies", **pair)
+    await restore_town(town, pause=True)
+    with no_mail_quota():
+        await town.organiser.resume(election)
+        given = await post(town, election, "/proxies", **second_pair)
+        as_proxy = members[3].another()
+        as_proxy.member = given["voter"]
+        await as_proxy.vote(election, 0)
+        await restore_town(town, pause=True)
+        await town.organiser.resume(election)
+    texts = [await mail_to(town, member.account.email, "resumption") for member in members]
+    assert ["has ended" in text for text in texts] == [True, True, False, False]
+
+
 async def test_a_lost_ballot_is_noticed_without_reading_the_log(town):
     election, (kept, lost) = await open_with(town, 2)
     await kept.vote(election, 0)
