@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
 
-from ..client.api import PATIENCE_S
+from ..client.api import PATIENCE_S, Refused
 from ..client.links import election_in
 from ..client.log import Log
 from ..client.organiser import Organiser
@@ -262,7 +262,12 @@ class Ballot:
         if " " in path.partition("?")[0]:
             raise ValueError(f"path has a space before its query: name an election by its id, in {path!r}")
         if method == "GET" and isinstance(body, Mapping):
-            path = with_query(path, body)
+            try:
+                return self.request(method, with_query(path, body))
+            except Refused as error:
+                if error.refusal != "BadParameter" or "unknown field" not in error.detail:
+                    raise
+                warnings.warn(f"the body of this GET was not sent as its query: {error.detail}", stacklevel=2)
             body = None
         content = _content(body)
         media = optional_text("content_type", content_type) or JSON

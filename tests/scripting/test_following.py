@@ -54,6 +54,14 @@ def test_a_get_takes_text_bytes_and_booleans_as_it_always_has(club):
     assert drafts["elections"][0]["id"] == draft
 
 
+def test_a_get_warns_of_a_dictionary_that_its_route_does_not_know(club):
+    draft = club.create_election("Later", questions=[FRUIT])
+    with pytest.warns(UserWarning, match="was not sent.*limit"):
+        assert club.request("GET", f"/api/elections/{draft}", {"limit": 1})["id"] == draft
+    with pytest.raises(Refused, match="BadParameter"):
+        club.request("GET", "/api/elections", {"status": "opne"})
+
+
 def test_the_warnings_of_a_draft_reach_the_program(club):
     limit = {"name": "Youth", "candidates": ["k2"], "at_least": 1}
     board = contest("Board", "Cy", "Ada", "Bo", id="c1", rules={"seats": 1, "limits": [limit]})
