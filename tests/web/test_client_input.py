@@ -86,7 +86,7 @@ def test_empty_options_and_a_status_in_a_list_are_taken():
     answers = node.evaluate("""
         import { eventOptions } from "./web/lib/client/arguments.mjs";
         import { Ballot } from "./web/protocol/client.mjs";
-        const ballot = new Ballot("https://vote.example.org", { casts: [] });
+        const ballot = new Ballot("https://vote.example.org", { casts: [], genesis: "" });
         console.log(JSON.stringify(ballot.casts));
         console.log(JSON.stringify(eventOptions({ kinds: "" }).kinds));
         globalThis.fetch = async (url) => Response.json({ elections: [new URL(url).searchParams.get("status")] });

@@ -31,7 +31,7 @@ export function baseUrls(name, addresses) {
 
 /** Throws unless this is a genesis file, its hash in hex, or nothing. @param {unknown} genesis */
 export function requireGenesis(genesis) {
-  if (genesis === undefined || genesis === null || ArrayBuffer.isView(genesis)) return;
+  if (!genesis || ArrayBuffer.isView(genesis)) return;
   if (typeof genesis !== "string") throw wrongType("genesis", "a hash in hex, or a Uint8Array", genesis);
   if (!/^[0-9a-f]{64}$/i.test(genesis)) throw new RangeError("genesis must be a hash of 64 hex digits");
 }

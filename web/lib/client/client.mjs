@@ -112,7 +112,7 @@ export class Ballot {
     this.account.secondStepAgain = secondStepAgain;
     this.#used = keepLogin ? inTab(`ballot elections at ${urls[0]}`) : /** @type {Kept<any>} */ (memory());
     this.casts = Array.isArray(casts) && !casts.length ? urls : baseUrls("casts", casts);
-    this.genesis = genesis;
+    this.genesis = genesis || undefined;
     this.acceptedRecoveries = readAccepted(acceptedRecoveries);
   }
 
