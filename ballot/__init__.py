@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from .aliases import EarlierNames
 
-__version__ = "0.9.0.dev0"
+__version__ = "0.9.0"
 __all__ = [
     "Ballot",
     "Election",
