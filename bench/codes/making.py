@@ -18,7 +18,7 @@ from tests.web.shots import browser, device
 
 WORDS = "four words or more"
 IN_THE_PAGE = """async ([election, count, words]) => {
-    const the = { ...(await import("/letters/letters.mjs")) };
+    const the = { ...(await importAsPage("letters/letters.mjs")) };
     for (const name of ["codefile", "issuing", "codes", "bytes", "turns"]) {
         Object.assign(the, await import(`/protocol/${name}.mjs`));
     }
