@@ -140,7 +140,7 @@ def letter(
         values["link"] += f"/trustee={to.link_secret}"
     elif is_personal:
         values["link"] += f"/link={to.link_secret}" if to.link_secret else ""
-        texts.append(words["personal_link"] if to.link_secret else f"{words['sample_link']}\n{words['personal_link']}")
+        texts.append(words["personal_link" if to.link_secret else "sample_link"])
     elif kind in _INVITATIONS:
         texts.append(words["sign_in"])
     texts.append(f"$organisation\n{_words(language)['words']['contact']}")

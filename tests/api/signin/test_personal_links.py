@@ -170,6 +170,6 @@ async def test_links_are_off_unless_asked_for_and_a_preview_has_no_secret(town: 
     election = await invited(town, RollMember(email=linked))
     preview = (await town.organiser_account.api.ask("GET", f"/api/elections/{b64(election)}/mail/preview")).json()
     assert "not forward" in preview["text"] and "/link=" not in preview["text"]
-    assert "sample has the public link" in preview["text"].partition("for you alone")[0]
+    assert "sample has the public link" in preview["text"] and "for you alone" not in preview["text"]
     await until(lambda: town.letters(to=linked))
     assert "sample" not in text_of(town.letters(to=linked)[0])
