@@ -16,6 +16,7 @@ from ..elections.queries import ElectionRow
 _VOTERS = """
 select asked.voter,
        (select online and voted_at < %(resumed_at)b from participation where eid = %(eid)b and voter = asked.voter),
+       exists (select from proxies where election = %(election)b and voter = asked.voter and used_by is not null),
        exists (select from proxies where election = %(election)b and voter = asked.voter and paused_at > 0
                and (paused_at > %(since)b or (holder is null and coalesce(held, 0) = 0)))
 from unnest(%(voters)b::bytea[]) as asked (voter)"""
@@ -72,11 +73,6 @@ async def resumption_values(
     language = occasion.draft.language
     first_loss = (await losses_of(connection, [election])).periods[0]
     until = _written(from_time(first_loss.since), occasion.draft)
-    states = {
-        None: "vote_missing",
-        False: "vote_kept",
-        True: "vote_begun" if row.issued > row.cast_count else "vote_kept",
-    }
     # Nothing here knows who gave a proxy after the backup.
     proxy_warning = word("proxy_lost", language) if occasion.draft.proxies else ""
     since = max(await column(connection, _PREVIOUS_RESUMPTION, (election,)), default=0)
@@ -90,8 +86,17 @@ async def resumption_values(
     return {
         voter: {
             "time": until,
-            "vote": word(states[may_be_unfinished], language),
+            "vote": word(_vote_key(row, may_be_unfinished=may_be_unfinished, by_proxy=by_proxy), language),
             "proxy": word("proxy_paused", language) if has_lost_proxy else proxy_warning,
         }
-        for voter, may_be_unfinished, has_lost_proxy in await select(connection, _VOTERS, values)
+        for voter, may_be_unfinished, by_proxy, has_lost_proxy in await select(connection, _VOTERS, values)
     }
+
+
+def _vote_key(row: ElectionRow, *, may_be_unfinished: bool | None, by_proxy: bool) -> str:
+    """Chooses the sentence about a member's vote. `may_be_unfinished` is None if she has not voted."""
+    if may_be_unfinished is None:
+        return "vote_missing"
+    if may_be_unfinished and row.issued > row.cast_count:
+        return "proxy_begun" if by_proxy else "vote_begun"
+    return "vote_kept"

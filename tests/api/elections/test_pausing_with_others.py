@@ -157,6 +157,19 @@ async def test_a_voter_who_returns_before_her_mail_leaves_is_not_told_to_doubt_h
     assert "You need not do anything" in await mail_to(town, quick.account.email, "resumption")
 
 
+async def test_a_member_is_not_told_that_she_began_the_vote_that_her_proxy_began(town):
+    election, (giver, holder) = await open_with(town, 2, proxies=1)
+    proxy = await post(town, election, "/proxies", member=giver.account.email, holder=holder.account.email)
+    as_proxy = holder.another()
+    as_proxy.member = proxy["voter"]
+    await as_proxy.seal(election, 0)
+    await restore_town(town, pause=True)
+    await town.organiser.resume(election)
+    text = await mail_to(town, giver.account.email, "resumption")
+    assert "your proxy began to vote for you" in text
+    assert "you began to vote" not in text
+
+
 async def test_an_organiser_who_may_not_draft_the_repeat_cancels_nothing(town):
     election, _ = await open_with(town, 1)
     deputy = await town.account()
