@@ -75,6 +75,21 @@ async def test_the_chair_is_warned_before_a_meeting_without_its_quorum_elects_th
         await expect(page.locator(".now")).to_contain_text(ADA)
 
 
+async def test_the_decisions_call_nobody_elected_before_the_chair_has_declared_her(club, console):
+    meeting = await meeting_with_officers(club.town)
+    api = club.town.organiser_account.api
+    treasurer, _ = (await api.ask("GET", f"/api/meetings/{meeting}")).json()["votes"]
+    await api.ask("POST", f"/api/elections/{treasurer['id']}/declare", {})
+    async with console.at(f"{meeting}/minutes") as sue:
+        verdicts = sue.page.locator(".decisions strong")
+        declared = f"Elected unopposed, without a vote: {ADA}."
+        await expect(verdicts).to_have_text([declared, f"Unopposed, but not yet declared elected: {BO}."])
+        await look(sue.page, "decisions-before-the-declaration")
+        await api.ask("POST", f"/api/meetings/{meeting}/end", {})
+        await sue.page.reload()
+        await expect(verdicts).to_have_text([declared, f"Elected unopposed, without a vote: {BO}."])
+
+
 async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(club, console):
     def draft(name):
         return {"contests": [{"text": "Secretary", "if_unopposed": "elected", "candidates": [{"name": name}]}]}

@@ -15,6 +15,7 @@ import { Minutes } from "../minutes/minutes.mjs";
 import { checkbox } from "../parts/choices.mjs";
 import { Component } from "../parts/component.mjs";
 import { screenTitle } from "../parts/frame.mjs";
+import { isAllUnopposed } from "../parts/next.mjs";
 import { WithoutVote } from "../result/without-vote.mjs";
 import { saveRoll } from "../roll/roll-file.mjs";
 import { Notes } from "./notes.mjs";
@@ -23,6 +24,10 @@ import { reuseButton, reuseItem } from "./reuse-button.mjs";
 import { held, heldList } from "./votes.mjs";
 
 /** @typedef {import("#api").Schemas["MinutesView"]} Record */
+
+/** Rewords the verdict on an unopposed position. @param {import("../../lib/statements/model.mjs").Statement} statement */
+const asUndeclared = (statement) =>
+  statement.key === "decision.unopposed" ? { ...statement, key: "minutes.undeclared" } : statement;
 
 /** A node leaves a longer list of who was present out of the minutes, unless it is asked for. */
 const LISTED = 100;
@@ -137,8 +142,10 @@ export class Screen extends Component {
     const positions = meeting.votes.flatMap((vote) => {
       const results = counted.find(({ id }) => id === vote.id)?.results ?? this.withoutVote.results.get(vote.id);
       const own = results && !results.annulled ? positionsOf(results) : [];
+      const awaitsDeclaration = isAllUnopposed(vote) && !vote.declared_at && meeting.state !== "ended";
       return own.map((position, at) => ({
         ...position,
+        statements: awaitsDeclaration ? position.statements.map(asUndeclared) : position.statements,
         place: order.indexOf(vote.id),
         action: at === own.length - 1 ? this.withoutVote.form(vote) : nothing,
       }));
