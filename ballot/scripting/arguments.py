@@ -3,6 +3,7 @@
 import math
 import os
 import re
+import warnings
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 from urllib.parse import parse_qs, urlencode, urlsplit
@@ -98,6 +99,11 @@ def as_json(name: str, value: Any) -> bytes:
         raise ValueError(f"{name} cannot be sent as JSON: {error}") from None
 
 
+def json_text(name: str, value: object) -> str:
+    """Returns a value that JSON writes as text, such as a date or a member of an Enum."""
+    return text(name, msgspec.json.decode(as_json(name, value)))
+
+
 def with_query(path: str, parameters: Mapping[str, object]) -> str:
     """Adds a dictionary to the path's query, and leaves out what is None, False or in the path already."""
     in_path = parse_qs(urlsplit(path).query, keep_blank_values=True)
@@ -105,9 +111,10 @@ def with_query(path: str, parameters: Mapping[str, object]) -> str:
     for name, value in parameters.items():
         if value is None or value is False or name in in_path:
             continue
-        if not isinstance(value, str | int):
-            raise _wrong_type(f"{name} in the body of a GET", "text or a whole number", value)
-        query[name] = 1 if value is True else value
+        if isinstance(value, str | int):
+            query[name] = 1 if value is True else value
+        else:
+            warnings.warn(f"{name} in the body of a GET was not sent: use text or a whole number", stacklevel=3)
     separator = "&" if "?" in path else "?"
     return path + separator + urlencode(query) if query else path
 

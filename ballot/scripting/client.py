@@ -30,6 +30,7 @@ from .arguments import (
     as_json,
     election_id,
     hash_in,
+    json_text,
     key_text,
     optional_choice,
     optional_text,
@@ -144,7 +145,7 @@ class Ballot:
             as_json(name, value)
         digest = idempotency_header(key_text(idempotency_key))
         draft = self.request(
-            "POST", "/api/elections", {"title": text("title", title), **fields}, idempotency_key=digest
+            "POST", "/api/elections", {"title": json_text("title", title), **fields}, idempotency_key=digest
         )
         for warning in draft.get("warnings", []):
             warnings.warn(warning, stacklevel=2)

@@ -2,7 +2,9 @@
 
 import pickle
 import socket
+from datetime import date
 from decimal import Decimal
+from enum import Enum
 from types import SimpleNamespace
 from typing import get_args
 
@@ -14,6 +16,7 @@ from ballot.client.trust import UnconfirmedRecovery
 from ballot.http.views.elections import ElectionRole
 from ballot.ledger.format.succession import UnsignedRecovery
 from ballot.scripting.answers import marks_of
+from ballot.scripting.arguments import with_query
 from ballot.scripting.elections import ROLES
 from ballot.scripting.roll import members_in
 from tests.support.named_answers import MARKS, ONLY_JAVASCRIPT, RANKED, REFUSALS, SINGLE, YOUTH
@@ -107,7 +110,6 @@ def test_a_bad_setting_is_refused_at_once(arguments, reason):
         ("kinds", lambda ballot: ballot.events(kinds="ElectionOpened")),
         ("kinds.*did you mean ElectionOpened", lambda ballot: ballot.events(kinds=["ElectionOpen"])),
         ("method", lambda ballot: ballot.request(None, "/api/elections")),
-        ("status", lambda ballot: ballot.request("GET", "/api/elections", {"status": ["open"]})),
         ("body", lambda ballot: ballot.request("POST", "/api/elections", object())),
     ],
 )
@@ -115,6 +117,18 @@ def test_a_wrong_argument_is_named_before_any_request(name, call, monkeypatch, t
     monkeypatch.setattr(Connections, "send", lambda *_, **__: pytest.fail("a request was sent"))
     with pytest.raises(ValueError, match=f"^{name}"):
         call(Ballot(SERVER, api_key=None, wallet=tmp_path))
+
+
+@pytest.mark.parametrize("title", [date(2027, 3, 1), Enum("Sitting", {"SPRING": "2027-03-01"}).SPRING])
+def test_a_title_may_be_anything_that_json_writes_as_text(title, monkeypatch, tmp_path):
+    monkeypatch.setattr(Ballot, "request", lambda _, method, path, body, **options: {"id": body["title"]})
+    assert Ballot(SERVER, api_key=None, wallet=tmp_path).create_election(title) == "2027-03-01"
+
+
+@pytest.mark.parametrize("value", [["open"], 1.5])
+def test_a_get_warns_of_a_value_that_no_query_can_carry(value):
+    with pytest.warns(UserWarning, match="^status in the body of a GET was not sent"):
+        assert with_query("/api/elections", {"status": value, "limit": 5}) == "/api/elections?limit=5"
 
 
 def test_the_roles_are_those_of_the_route():
