@@ -90,6 +90,27 @@ async def test_the_decisions_call_nobody_elected_before_the_chair_has_declared_h
         await expect(verdicts).to_have_text([declared, f"Elected unopposed, without a vote: {BO}."])
 
 
+async def test_open_minutes_follow_what_another_device_does_to_unopposed_officers(club, console):
+    meeting = await meeting_with_officers(club.town)
+    api = club.town.organiser_account.api
+    treasurer, secretary = (await api.ask("GET", f"/api/meetings/{meeting}")).json()["votes"]
+    async with console.at(f"{meeting}/minutes") as sue:
+        decisions = sue.page.locator(".decisions")
+        await expect(decisions).to_contain_text(ADA)
+        replacement = {"text": "Treasurer", "if_unopposed": "elected", "candidates": [{"name": CY}]}
+        await api.ask("PATCH", f"/api/elections/{treasurer['id']}", {"contests": [replacement]})
+        await expect(decisions).to_contain_text(CY)
+        await expect(decisions).not_to_contain_text(ADA)
+
+        refusal = {"question": 0, "kind": "declined", "candidates": [BO], "reason": "No time."}
+        await api.ask("POST", f"/api/elections/{secretary['id']}/declare", {})
+        await expect(decisions).to_contain_text(f"Elected unopposed, without a vote: {BO}.")
+        await api.ask("POST", f"/api/elections/{secretary['id']}/rulings", refusal)
+        await expect(decisions).to_contain_text("declined")
+        await expect(sue.page.locator(".minutes")).to_contain_text("No time.")
+        await look(sue.page, "decisions-after-changes-elsewhere")
+
+
 async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(club, console):
     def draft(name):
         return {"contests": [{"text": "Secretary", "if_unopposed": "elected", "candidates": [{"name": name}]}]}

@@ -70,10 +70,15 @@ export class Screen extends Component {
     const path = /** @type {const} */ (`${this.desk.meetingPath}/minutes`);
     this.#record = await api.get(path);
     await Promise.all([this.minutes.load(), this.withoutVote.load(this.#record.meeting.votes)]);
+    const contentsOf = (/** @type {Record} */ record) => JSON.stringify([record, ...this.withoutVote.results.values()]);
+    let printed = contentsOf(this.#record);
     const look = async () => {
       if (this.#record && isWhole(this.#record)) return null;
       const found = await api.get(path);
-      if (JSON.stringify(found) !== JSON.stringify(this.#record)) await this.minutes.refresh();
+      await this.withoutVote.load(found.meeting.votes);
+      const contents = contentsOf(found);
+      if (contents !== printed) await this.minutes.refresh();
+      printed = contents;
       return found;
     };
     this.end = this.desk.watch(look, (/** @type {Record} */ found) => (this.#record = found));

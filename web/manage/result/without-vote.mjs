@@ -14,6 +14,9 @@ import { Rulings } from "./rulings.mjs";
  * @typedef {Schemas["ElectionView"]} Election
  */
 
+/** @param {string} id */
+const resultsOf = (id) => api.get(`/api/elections/${id}/results`);
+
 export class WithoutVote {
   /** By the id of the election. @type {Map<string, Schemas["ResultsView"]>} */
   results = new Map();
@@ -28,14 +31,15 @@ export class WithoutVote {
 
   /** Those that need a vote are left out. @param {Election[]} elections */
   async load(elections) {
-    const settled = elections.filter(isAllUnopposed);
-    this.results.clear();
-    await Promise.all(settled.map(({ id }) => this.#read(id)));
+    const ids = elections.filter(isAllUnopposed).map(({ id }) => id);
+    const results = await Promise.all(ids.map(resultsOf));
+    this.results = new Map(ids.map((id, index) => [id, results[index]]));
   }
 
   /** @param {string} id */
   async #read(id) {
-    this.results.set(id, await api.get(`/api/elections/${id}/results`));
+    const results = await resultsOf(id);
+    this.results.set(id, results);
   }
 
   /** @param {Election} election */
