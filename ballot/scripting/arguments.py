@@ -5,6 +5,7 @@ import os
 import re
 import warnings
 from collections.abc import Collection, Iterable, Mapping
+from enum import Enum
 from typing import Any
 from urllib.parse import parse_qs, urlencode, urlsplit
 
@@ -105,11 +106,12 @@ def json_text(name: str, value: object) -> str:
 
 
 def with_query(path: str, parameters: Mapping[str, object]) -> str:
-    """Adds a dictionary to the path's query, and leaves out what is None, False or in the path already."""
+    """Adds a dictionary to the path's query, and leaves out what is None, False, empty or in the path already."""
     in_path = parse_qs(urlsplit(path).query, keep_blank_values=True)
     query = {}
-    for name, value in parameters.items():
-        if value is None or value is False or name in in_path:
+    for name, parameter in parameters.items():
+        value = parameter.value if isinstance(parameter, Enum) else parameter
+        if value is None or value is False or value == "" or name in in_path:
             continue
         if isinstance(value, str | int):
             query[name] = 1 if value is True else value

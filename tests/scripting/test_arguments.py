@@ -131,6 +131,11 @@ def test_a_get_warns_of_a_value_that_no_query_can_carry(value):
         assert with_query("/api/elections", {"status": value, "limit": 5}) == "/api/elections?limit=5"
 
 
+def test_a_query_takes_the_value_of_an_enum_and_no_empty_text():
+    status = Enum("Status", {"DRAFT": "draft"}, type=str).DRAFT
+    assert with_query("/api/elections", {"status": status, "cursor": ""}) == "/api/elections?status=draft"
+
+
 def test_the_roles_are_those_of_the_route():
     assert get_args(ElectionRole) == ROLES
 

@@ -59,7 +59,14 @@ def test_a_get_warns_of_a_dictionary_that_its_route_does_not_know(club):
     with pytest.warns(UserWarning, match="was not sent.*limit"):
         assert club.request("GET", f"/api/elections/{draft}", {"limit": 1})["id"] == draft
     with pytest.raises(Refused, match="BadParameter"):
-        club.request("GET", "/api/elections", {"status": "opne"})
+        club.request("GET", "/api/elections?status=opne")
+
+
+@pytest.mark.parametrize("body", [{"limit": 0}, {"limit": 100_000}, {"archived": "false"}, {"status": "opne"}])
+def test_a_get_warns_of_a_value_that_its_route_refuses(club, body):
+    draft = club.create_election("Later", questions=[FRUIT])
+    with pytest.warns(UserWarning, match=f"was not sent.*{next(iter(body))}"):
+        assert club.request("GET", "/api/elections", body)["elections"][0]["id"] == draft
 
 
 def test_the_warnings_of_a_draft_reach_the_program(club):
