@@ -111,6 +111,45 @@ async def test_open_minutes_follow_what_another_device_does_to_unopposed_officer
         await look(sue.page, "decisions-after-changes-elsewhere")
 
 
+async def test_open_minutes_follow_a_ruling_after_the_end(club, console):
+    meeting = await meeting_with_officers(club.town)
+    api = club.town.organiser_account.api
+    treasurer, _ = (await api.ask("GET", f"/api/meetings/{meeting}")).json()["votes"]
+    await api.ask("POST", f"/api/meetings/{meeting}/end", {})
+    async with console.at(f"{meeting}/minutes") as sue:
+        decisions = sue.page.locator(".decisions")
+        await expect(decisions).to_contain_text(f"Elected unopposed, without a vote: {ADA}.")
+        refusal = {"question": 0, "kind": "declined", "candidates": [ADA], "reason": "By letter."}
+        await api.ask("POST", f"/api/elections/{treasurer['id']}/rulings", refusal)
+        await expect(decisions).to_contain_text(f"{ADA} declined.")
+
+
+async def test_a_previewed_ruling_does_not_pass_to_a_candidate_who_replaced_its_subject(club, console):
+    meeting = await meeting_with_officers(club.town)
+    api = club.town.organiser_account.api
+    _, secretary = (await api.ask("GET", f"/api/meetings/{meeting}")).json()["votes"]
+    path = f"/api/elections/{secretary['id']}"
+    async with console.at(f"{meeting}/minutes") as sue:
+        page = sue.page
+        await page.locator(".decisions").get_by_role("button", name="Record who accepts or declines").last.click()
+        await page.select_option("#ruling-kind", "declined")
+        await page.fill("#ruling-reason", "Bo has no time.")
+        await press(page, "Show what would change")
+        await says(page, "Not recorded yet")
+        replacement = {"text": "Secretary", "if_unopposed": "elected", "candidates": [{"name": CY}]}
+        await api.ask("PATCH", path, {"contests": [replacement]})
+        await page.wait_for_timeout(5000)  # Long enough for the page to ask for news.
+        await press(page, "Record the ruling")
+        await expect(page.locator("#rulings [role=alert]")).to_be_visible()
+        await expect(page.locator("#ruling-reason")).to_have_value("Bo has no time.")
+        await look(page, "ruling-after-a-replacement")
+        await page.keyboard.press("Escape")
+        await expect(page.locator(".decisions")).to_contain_text(CY)
+        await page.locator(".decisions").get_by_role("button", name="Record who accepts or declines").last.click()
+        await expect(page.locator("#rulings [type=submit]")).to_have_text("Show what would change")
+    assert not (await api.ask("GET", f"{path}/results")).json().get("rulings")
+
+
 async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(club, console):
     def draft(name):
         return {"contests": [{"text": "Secretary", "if_unopposed": "elected", "candidates": [{"name": name}]}]}

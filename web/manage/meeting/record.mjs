@@ -31,6 +31,8 @@ const asUndeclared = (statement) =>
 
 /** A node leaves a longer list of who was present out of the minutes, unless it is asked for. */
 const LISTED = 100;
+/** Complete minutes seldom change, but rulings can still follow. */
+const FRESH_MS = 10_000;
 /** As in `ballot/reports/statements/minutes.py`. */
 const OPEN_SEATS = /^(charts\.seats?\.open|decision\.no_candidate)/;
 
@@ -72,8 +74,12 @@ export class Screen extends Component {
     await Promise.all([this.minutes.load(), this.withoutVote.load(this.#record.meeting.votes)]);
     const contentsOf = (/** @type {Record} */ record) => JSON.stringify([record, ...this.withoutVote.results.values()]);
     let printed = contentsOf(this.#record);
+    let readAt = Date.now();
     const look = async () => {
-      if (this.#record && isWhole(this.#record)) return null;
+      const isFresh = this.#record && isWhole(this.#record) && Date.now() - readAt < FRESH_MS;
+      // An open dialog is left alone, since the nodes refuse an outdated ruling.
+      if (isFresh || this.withoutVote.rulings.dialog.isOpen) return null;
+      readAt = Date.now();
       const found = await api.get(path);
       await this.withoutVote.load(found.meeting.votes);
       const contents = contentsOf(found);

@@ -55,8 +55,8 @@ export const isAboutThings = ({ questions }, number) => Boolean(questions[number
 
 export class Rulings {
   #election = { id: "" };
-  /** Of the decision that is shown. @type {number | undefined} */
-  #version;
+  /** Of the decision that is shown. */
+  #version = "";
   #entry;
   /** What would change, in sentences. Null until it was asked for. @type {unknown} */
   #preview = null;
@@ -122,10 +122,12 @@ export class Rulings {
       this.#entry = new Form(this.desk, "ruling-", election.id, BLANK);
       this.#isRecorded = false;
     }
-    if (isOther || results.decision_version !== this.#version) this.#preview = null;
-    if (!isOther && results.decision_version !== this.#version) this.#isOutdated = this.dialog.isOpen;
+    // Before an opening, an edit can replace an unopposed candidate without a new version of the decision.
+    const version = JSON.stringify([results.decision_version, results.unopposed]);
+    if (isOther || version !== this.#version) this.#preview = null;
+    if (!isOther && version !== this.#version) this.#isOutdated = this.dialog.isOpen;
     this.#election = election;
-    this.#version = results.decision_version;
+    this.#version = version;
   }
 
   /** Returns the contest and the kind of ruling that the form shows. @param {Results} results */
