@@ -266,7 +266,7 @@ class Ballot:
             try:
                 return self.request(method, with_query(path, body))
             except Refused as error:
-                if error.refusal != "BadParameter":
+                if error.refusal not in ("BadParameter", "AddressTooLong"):
                     raise
                 warnings.warn(f"the body of this GET was not sent as its query: {error.detail}", stacklevel=2)
             body = None

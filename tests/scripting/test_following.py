@@ -69,6 +69,11 @@ def test_a_get_warns_of_a_value_that_its_route_refuses(club, body):
         assert club.request("GET", "/api/elections", body)["elections"][0]["id"] == draft
 
 
+def test_a_get_warns_of_a_dictionary_that_is_too_long_for_a_query(club):
+    with pytest.warns(UserWarning, match="was not sent"):
+        assert "elections" in club.request("GET", "/api/elections", {"note": "x" * 9000})
+
+
 def test_the_warnings_of_a_draft_reach_the_program(club):
     limit = {"name": "Youth", "candidates": ["k2"], "at_least": 1}
     board = contest("Board", "Cy", "Ada", "Bo", id="c1", rules={"seats": 1, "limits": [limit]})
