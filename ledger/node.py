@@ -216,7 +216,7 @@ class Node:
         for task in list(self._tasks):
             task.cancel()
         if self._tasks:
-            # A task can miss its cancellation, for example in `asyncio.wait_for` before Python 3.12.
+            # A task can miss its cancellation, and must not hold up the stop.
             await asyncio.wait(self._tasks, timeout=STOP_S)
         await self.transport.stop()
         for part in (self.table, self.applier, self.notes, self.machine):

@@ -66,9 +66,7 @@ def pytest_configure(config: pytest.Config) -> None:
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     """Under CI everything is installed (see .ci/run), so a test that is skipped there is one nobody runs."""
-    # Python before 3.11.5 crashes if a finalizer formats a traceback while pytest parses the source for its own.
-    with collector_paused():
-        report = yield
+    report = yield
     if report.skipped and os.environ.get("CI") == "true" and not hasattr(report, "wasxfail"):
         report.outcome = "failed"
         report.longrepr = f"skipped under CI: {report.longrepr}"
