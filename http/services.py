@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
-from typing import Concatenate, ParamSpec, TypeVar
+from typing import Concatenate
 
 from ..ledger.client import Answer
 from ..ledger.cluster_version import UPGRADE_NEEDED
@@ -60,8 +60,6 @@ from .signin.tokens import AccessTokens, Devices, RefreshTokens
 
 log = logging.getLogger("ballot.http")
 
-P = ParamSpec("P")
-T = TypeVar("T")
 
 LARGE_AT_ONCE = 50
 ACCOUNTS_AT_ONCE, ACCOUNTS_WAITING = 6, 3000
@@ -135,14 +133,14 @@ class Services:
                 raise
             self.position.note(await queries.applied(connection))
 
-    async def ask(
+    async def ask[**P, T](
         self, question: Callable[Concatenate[Connection, P], Awaitable[T]], *given: P.args, **named: P.kwargs
     ) -> T:
         """The answer to one question, a function whose first argument is a connection as above."""
         async with self.reading() as connection:
             return await question(connection, *given, **named)
 
-    async def peek(
+    async def peek[**P, T](
         self, question: Callable[Concatenate[Connection, P], Awaitable[T]], *given: P.args, **named: P.kwargs
     ) -> T:
         """As `ask`, but it saves the query for `Ledger-Index`. The answer may be shown only after a later `ask`."""

@@ -5,12 +5,9 @@ from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import get_context, parent_process
 from threading import Thread
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def in_child(work: Callable[[], T]) -> T:
+def in_child[T](work: Callable[[], T]) -> T:
     """Does the work in a new process, and waits for it. Work and result are pickled.
 
     Raises what the work raises, and BrokenExecutor if the process was ended from outside.

@@ -181,7 +181,7 @@ class LedgerClient:
         try:
             async with asyncio.timeout(timeout_s):
                 return await (self.status() if node is None else self.status_of(node))
-        except (Unavailable, TimeoutError):
+        except Unavailable, TimeoutError:
             return None
 
     async def ask(self, node: int, topic: str, body: Any = None) -> Any:

@@ -80,5 +80,5 @@ class Office:
         try:
             best = self.hand_over()
             log.error(reason, extra={"correction_us": self._clock.correction_us, "to": best})
-        except (NotLeader, ConfRefused):
+        except NotLeader, ConfRefused:
             self._core.step_down()

@@ -7,11 +7,7 @@ import asyncio
 import time
 from collections import deque
 from collections.abc import Callable, Iterable
-from typing import TypeVar
 from weakref import WeakKeyDictionary
-
-T = TypeVar("T")
-R = TypeVar("R")
 
 TURN_S = 0.005
 MAX_AWAKE = 32
@@ -65,7 +61,7 @@ async def take_turn() -> None:
         await turn.wait()
 
 
-async def in_turns(work: Callable[[T], R], items: Iterable[T]) -> list[R]:
+async def in_turns[T, R](work: Callable[[T], R], items: Iterable[T]) -> list[R]:
     """`work(item)` of each item, in their order, each as after `take_turn`."""
     turn, results = _turn(), []
     for item in items:

@@ -30,7 +30,7 @@ def ask_code(email: str) -> str:
     return str(click.prompt(f"Code that was mailed to {email}", err=True, value_proc=digits))
 
 
-def literal_console(**options: Any) -> "Console":
+def literal_console(**options: Any) -> Console:
     """A console for tables, in which `[red]` and `:100:` mean nothing. Its texts must have gone through `plain`."""
     from rich.console import Console
 

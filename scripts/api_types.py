@@ -5,7 +5,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-
 from ballot.http.app import OPERATIONS
 from ballot.http.reference.openapi import document
 

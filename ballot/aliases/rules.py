@@ -18,7 +18,7 @@ from ..voting import tables as t
 from ..voting.commands import Command
 from ..voting.election import book, count, nodes
 from ..voting.known_keys import key_hash
-from ..voting.state import R
+from ..voting.state import TableRow
 
 Offered = Callable[[bytes], tuple[int, bytes] | None]
 
@@ -27,7 +27,7 @@ class _Typed:
     def __init__(self, view: Any) -> None:
         self._view = view
 
-    def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
+    def get[R: TableRow](self, row: type[R], /, *key: bytes | int | str) -> R | None:
         columns = self._view.get(row.table, *key)
         if columns is None:
             return None

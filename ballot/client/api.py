@@ -13,7 +13,7 @@ import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
-from typing import Any, Self, TypeVar, Unpack
+from typing import Any, Self, Unpack
 from urllib.parse import quote, urlencode
 
 import aiohttp
@@ -30,8 +30,6 @@ UNSETTLED = (408, 429)
 """Beside everything from 500 on: the request did not arrive in time, or came too soon."""
 
 SECOND_STEP_TRIES = 5
-
-T = TypeVar("T")
 
 
 class Refused(PicklableError):
@@ -159,7 +157,7 @@ class Connections:
         except (aiohttp.ClientError, TimeoutError, OSError) as error:
             raise NoAnswer(f"GET {path}: {str(error) or type(error).__name__}") from error
 
-    async def persist(self, attempt: Callable[[int], Awaitable[T]], first: int = 0) -> T:
+    async def persist[T](self, attempt: Callable[[int], Awaitable[T]], first: int = 0) -> T:
         """Tries one node after another, beginning with `first`, until one answers.
 
         After each round without an answer it waits, each time longer, and at least as long as the nodes ask for. Raises
@@ -312,7 +310,7 @@ class Public:
         headers = {"Content-Type": "application/octet-stream"}
         return await self._connections.send(node, "POST", "/api/votes", headers=headers, body=body, fresh=True)
 
-    async def persist(self, attempt: Callable[[int], Awaitable[T]]) -> T:
+    async def persist[T](self, attempt: Callable[[int], Awaitable[T]]) -> T:
         """As `Connections.persist`."""
         return await self._connections.persist(attempt, self._first)
 
@@ -335,7 +333,7 @@ def _where(path: str, query: Mapping[str, int] | None) -> str:
 def _failure(status: int, retry_after: str, content: bytes) -> Refused | NoAnswer:
     try:
         problem = dict(read_json(content))
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         problem = {"detail": content[:200].decode(errors="replace")}
     refusal, detail = str(problem.get("refusal", "")), str(problem.get("detail", ""))
     if status >= 500 or status in UNSETTLED:

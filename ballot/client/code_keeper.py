@@ -44,7 +44,7 @@ class ComparedRoll(NamedTuple):
         is_whole = self.election["way"] != "mail"
         return [one for one in self.followed.differences if is_whole or one.member.issues or one.kind == "foreign"]
 
-    def without_other_keys(self) -> "ComparedRoll":
+    def without_other_keys(self) -> ComparedRoll:
         """As if those had no code whose key comes from an earlier code file. So `enrol` gives them one."""
         roll = [one if one.id in self.followed.codes else msgspec.structs.replace(one, key=None) for one in self.roll]
         return self._replace(roll=roll, followed=self.issuer.follow(roll))

@@ -12,7 +12,7 @@ from .live import Renew, subscribe
 
 async def events(
     api: Api, *, first: int = 1, kinds: Iterable[str] = (), election: bytes = b"", renew: Renew | None = None
-) -> AsyncGenerator[dict[str, Any], None]:
+) -> AsyncGenerator[dict[str, Any]]:
     """Every matching event from the index `first` on, once and in order, as `/api/ledger/events` lists it.
 
     An event's `meaning`, if it has one, says what happened better than its `kind`, by which `kinds` selects.

@@ -21,7 +21,7 @@ Renew = Callable[[], Awaitable[object]]
 
 async def listen(
     api: Api, meeting: bytes, renew: Renew | None = None, *, seldom: bool = False
-) -> AsyncGenerator[Event, None]:
+) -> AsyncGenerator[Event]:
     """The events of a meeting, as (name, fields), each when it has changed. Nothing in them is proven.
 
     If a stream breaks off, it goes on at the next node. `renew` is called if the token has expired by then. Members
@@ -36,7 +36,7 @@ async def listen(
                 yield name, fields
 
 
-async def subscribe(api: Api, path: Callable[[], str], renew: Renew | None) -> AsyncGenerator[Event, None]:
+async def subscribe(api: Api, path: Callable[[], str], renew: Renew | None) -> AsyncGenerator[Event]:
     """The server-sent events at `path()`. Whenever a stream ends, it asks the next node. Raises Refused."""
     for turn in count():
         try:

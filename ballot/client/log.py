@@ -267,7 +267,7 @@ class Log:
             changes = [await _shown(ask, entry, claimed.size) for entry in await self._changes_of(ask, claimed.size)]
             proof, _ = await _consistency(ask, *self.trust.span(claimed))
             self.trust.follow_changes(changes, note, proof)
-        except (Untrusted, Refused):
+        except Untrusted, Refused:
             if not await self._start_over(ask, note, claimed.size):
                 raise
         self._store.save(MEMBERS_RECORD, self.trust.kept())
@@ -279,7 +279,7 @@ class Log:
             entries = await self._changes_of(ask, size, after=1)
             if not any(map(self.trust.may_have_lost, entries)):
                 return False
-        except (Untrusted, Refused, NoAnswer):
+        except Untrusted, Refused, NoAnswer:
             return False  # The first failure says more, and may be a fork.
         changes = [await _shown(ask, entry, size) for entry in entries]
         proof, _ = await _consistency(ask, 1, size)

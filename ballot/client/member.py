@@ -75,7 +75,7 @@ class Attendee:
         status = await self.voter.account.api.ask("GET", f"/api/meetings/{b64(self.meeting)}/status")
         return bool(status.json().get("code_file_lost_at"))
 
-    async def follow(self, renew: Renew | None = None) -> AsyncGenerator[OpenVote | VoteEnded, None]:
+    async def follow(self, renew: Renew | None = None) -> AsyncGenerator[OpenVote | VoteEnded]:
         """Each vote when it is open, and when it is decided. It ends with the meeting and its last count.
 
         A meeting outlasts an access token: give `renew`, or run `Account.stay` beside it.

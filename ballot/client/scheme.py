@@ -39,7 +39,7 @@ class SchemeVoting(ABC):
     casts_signed_in: ClassVar[bool] = False
     receipt_shows_vote: ClassVar[bool] = True
 
-    def check_keys(self, election: bytes, definition: bytes) -> None:  # noqa: B027
+    def check_keys(self, election: bytes, definition: bytes) -> None:
         """Raises ValueError if a voter must not encrypt to the keys of this definition."""
 
     def describe_keys(self, election: bytes, definition: Definition) -> Iterable[str]:
@@ -60,7 +60,7 @@ class SchemeVoting(ABC):
         """Whether the scheme's own fields fit the weight classes. An organiser asks before signing."""
         return True
 
-    async def reserve(self, voter: Voter, election: TrustedElection) -> None:  # noqa: B027
+    async def reserve(self, voter: Voter, election: TrustedElection) -> None:
         """Gets the right to cast a ballot later, without the login."""
 
     @abstractmethod
@@ -78,7 +78,7 @@ class SchemeVoting(ABC):
     @abstractmethod
     async def cast(self, voter: Voter, election: TrustedElection, node: int) -> Reply: ...
 
-    def check_recorded(self, election: TrustedElection, receipt: bytes) -> None:  # noqa: B027
+    def check_recorded(self, election: TrustedElection, receipt: bytes) -> None:
         """Raises Untrusted if the entry in a verified receipt is void for a reason that only this scheme has."""
 
     async def claim_unused(self, voter: Voter, secrets: Secrets) -> int:

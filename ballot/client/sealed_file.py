@@ -3,7 +3,7 @@
 
 import secrets
 import unicodedata
-from typing import Annotated, NamedTuple, TypeVar
+from typing import Annotated, NamedTuple
 
 import msgspec
 from cryptography.exceptions import InvalidTag
@@ -17,8 +17,6 @@ from .files import SHORTEST_PASSPHRASE
 
 VERSION = 1
 ROUNDS = 1_000_000
-
-T = TypeVar("T")
 
 
 class _Head(msgspec.Struct):
@@ -48,7 +46,7 @@ class FileKind(NamedTuple):
         sealed = _cipher(passphrase, salt, rounds).encrypt(nonce, msgspec.json.encode(content), frame(self.label))
         return msgspec.json.encode(_Sealed(self.format, VERSION, salt, nonce, sealed)) + b"\n"
 
-    def unseal(self, data: bytes, passphrase: str, content: type[T], rounds: int = ROUNDS) -> T:
+    def unseal[T](self, data: bytes, passphrase: str, content: type[T], rounds: int = ROUNDS) -> T:
         outer = self._outer(data.removeprefix(b"\xef\xbb\xbf"))
         try:
             plain = _cipher(passphrase, outer.salt, rounds).decrypt(outer.nonce, outer.sealed, frame(self.label))
@@ -65,7 +63,7 @@ class FileKind(NamedTuple):
                 raise self.newer(NEWER)
             if (head.format, head.version) == (self.format, VERSION):
                 return msgspec.json.decode(data, type=_Sealed)
-        except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+        except msgspec.DecodeError, UnicodeDecodeError, RecursionError:
             pass
         raise self.error(f"this is no {self.name}, or not all of one")
 

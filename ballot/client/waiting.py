@@ -3,15 +3,13 @@
 import asyncio
 import time
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from .api import Connections, NoAnswer, Public
 
-T = TypeVar("T")
 POLL_S = 0.05
 
 
-async def until(ask: Callable[[], Awaitable[T | None]], timeout_s: float, otherwise: str) -> T:
+async def until[T](ask: Callable[[], Awaitable[T | None]], timeout_s: float, otherwise: str) -> T:
     """Asks again and again until the answer is not None. Raises NoAnswer with the text `otherwise` after that time."""
     deadline = time.monotonic() + timeout_s
     while (found := await ask()) is None:

@@ -180,6 +180,6 @@ def conclude(show: Show, question: Question, found: DemoFindings) -> int:
 def _has_proof(voter: Voter, election: TrustedElection) -> bool:
     try:
         voter.recheck(election)
-    except (Untrusted, NotReady):
+    except Untrusted, NotReady:
         return False
     return True

@@ -41,7 +41,7 @@ class FollowedLog:
             try:
                 record = json.loads(line)
                 record["at"] = datetime.fromisoformat(record["at"])
-            except (ValueError, LookupError, TypeError):  # A process that crashes writes plain text.
+            except ValueError, LookupError, TypeError:  # A process that crashes writes plain text.
                 record = {"at": datetime.now(UTC), "level": "output", "event": line}
             yield record | {"node": self._node}
 

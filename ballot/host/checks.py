@@ -95,7 +95,7 @@ def _look_up(config: HostConfig, name: str, kind: str) -> list[str]:
             address, _, port = config.name_server.partition("#")
             resolver.nameservers, resolver.port = [address], int(port or DNS_PORT)
         answer = resolver.resolve(name, kind, lifetime=PATIENCE_S, search=False)
-    except (dns.resolver.NXDOMAIN, dns.resolver.NoAnswer):
+    except dns.resolver.NXDOMAIN, dns.resolver.NoAnswer:
         return []
     except dns.exception.DNSException as error:
         raise HostError(f"no name server answers about {name}: check /etc/resolv.conf and the network") from error

@@ -290,7 +290,7 @@ class Belongings(msgspec.Struct, frozen=True):
     keys: dict[str, bytes]
 
     @classmethod
-    def of(cls, config: HostConfig, keys: Path) -> "Belongings":
+    def of(cls, config: HostConfig, keys: Path) -> Belongings:
         files = (file for file in keys.rglob("*") if file.is_file())
         return cls(config, {file.relative_to(keys).as_posix(): file.read_bytes() for file in files})
 

@@ -19,6 +19,6 @@ def elections_under_way(folder: HostFolder) -> list[str]:
     try:
         with psycopg.connect(node_settings(folder, folder.config()).dsn, connect_timeout=TIMEOUT_S) as connection:
             rows = connection.execute(_UNDER_WAY, ([status.value for status in STATES],)).fetchall()
-    except (psycopg.Error, FileNotFoundError):
+    except psycopg.Error, FileNotFoundError:
         return []
     return [f'"{decode_draft(draft).title}" {STATES[status]}' for draft, status in rows]

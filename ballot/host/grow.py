@@ -10,7 +10,7 @@ import time
 from collections.abc import Callable, Sequence
 from contextlib import closing, suppress
 from functools import cache, partial
-from typing import Any, TypeVar
+from typing import Any
 
 from ..keys.make import RECORD_FILE, node_record, origin_of, write_record
 from ..ledger.client import LedgerClient
@@ -23,8 +23,6 @@ from .health import ledger_status
 from .join_file import invitation_of, write_invitation
 from .peers import staying_nodes, with_hosts
 from .servers import node_settings
-
-T = TypeVar("T")
 
 POLL_S = 0.5
 CATCH_UP_S = 3600.0
@@ -138,7 +136,7 @@ class Growth:
 
         return asyncio.run(ask())
 
-    def _persist(self, step: Callable[[], T]) -> T:
+    def _persist[T](self, step: Callable[[], T]) -> T:
         """Repeats the step while a server starts with its new settings, or the other operator has yet to agree."""
         while True:
             try:

@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from typing import TypeVar
 
 from redis.exceptions import RedisError
 
@@ -17,8 +16,6 @@ from . import checks
 from .alarms import Alarms, send
 from .config import HostConfig, HostError, HostFolder
 from .servers import is_running, node_settings
-
-T = TypeVar("T")
 
 TRY_IT = "`ballot host doctor --test-mail`"
 TEST_MAIL = """Hello,
@@ -34,7 +31,7 @@ this is the test that you asked your voting server for. Voters' emails contain p
 """
 
 
-def _with_provider(settings: Settings, work: Callable[[Provider], Awaitable[T]]) -> T:
+def _with_provider[T](settings: Settings, work: Callable[[Provider], Awaitable[T]]) -> T:
     """With what the node's processes know of the account. Raises RedisError."""
 
     async def run() -> T:

@@ -65,7 +65,7 @@ class BackupRecord(msgspec.Struct, frozen=True):
     def needs_another_key(self, key: str) -> bool:
         return self.key not in ("", key)
 
-    def is_continued_by(self, newest: "BackupRecord") -> bool:
+    def is_continued_by(self, newest: BackupRecord) -> bool:
         return not self.server or (self.server, self.history) == (newest.server, newest.history)
 
 

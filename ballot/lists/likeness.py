@@ -11,13 +11,11 @@ from collections import defaultdict
 from collections.abc import Iterator
 from functools import lru_cache
 from itertools import combinations, permutations
-from typing import Generic, TypeVar
 
 from ..voting.identity import are_different, folded
 from .members import Named, searchable
 from .words import NAMES
 
-T = TypeVar("T")
 HOUSEHOLD = 20
 """Behind one address, this many names are compared word by word. The others are compared by their keys."""
 
@@ -166,7 +164,7 @@ def _with_a_letter_less(name: str) -> set[str]:
     return {text[:at] + text[at + 1 :] for text in _joined(name) if len(text) > 5 for at in range(len(text) + 1)}
 
 
-class Lookalikes(Generic[T]):
+class Lookalikes[T]:
     """Finds the values of those who resemble a person, without comparing all with all."""
 
     def __init__(self) -> None:

@@ -3,7 +3,7 @@
 import re
 import unicodedata
 from collections.abc import Callable
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 import msgspec
 
@@ -54,9 +54,6 @@ class Named(Protocol):
     def email(self) -> str: ...
 
 
-N = TypeVar("N", bound=Named)
-
-
 def identity_of(member: Named) -> Identity:
     return Identity.of(member.number, member.name, member.email)
 
@@ -66,7 +63,7 @@ def searchable(text: str) -> str:
     return text.lower() if text.isascii() else _ACCENTS.sub("", unicodedata.normalize("NFKD", text)).casefold()
 
 
-class Register(Generic[N]):
+class Register[N: Named]:
     """Finds a member again, by the rule in `voting/identity.py`."""
 
     def __init__(self) -> None:

@@ -7,13 +7,10 @@ part. `web/lists/mixing.mjs` does the same for the console. Voters who have ids 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from hashlib import blake2b
-from typing import TypeVar
 
 from ..voting.identity import IdentityIndex
 from .likeness import Lookalikes, name_key, unpadded
 from .members import RollMember, identity_of
-
-T = TypeVar("T")
 
 
 def mixed_parts(count: int, related: Iterable[tuple[int, int]], size: int, key: bytes) -> list[list[int]]:
@@ -35,7 +32,7 @@ def mixed_parts(count: int, related: Iterable[tuple[int, int]], size: int, key: 
     return [sorted(part, key=lambda place: shared_ranks.get(place) or rank(b"place", place)) for part in parts]
 
 
-def packed(groups: Iterable[Sequence[T]], size: int) -> list[list[T]]:
+def packed[T](groups: Iterable[Sequence[T]], size: int) -> list[list[T]]:
     """Joins groups into parts of at most `size`. Only a larger group is divided.
 
     >>> packed([[1], [2, 3], [4, 5, 6], [7]], 2)

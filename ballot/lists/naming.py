@@ -2,11 +2,9 @@
 
 import re
 from collections.abc import Iterable
-from typing import Generic, TypeVar
 
 from .members import Named, searchable
 
-N = TypeVar("N", bound=Named)
 _LABELS = "number", "email", "name", "number name", "name email", "number email", "number name email"
 
 
@@ -19,7 +17,7 @@ def words_of(text: str) -> list[str]:
     return sorted(re.findall(r"[^\s·,;<>()]+", searchable(text)))
 
 
-class Directory(Generic[N]):
+class Directory[N: Named]:
     """Finds many members without reading all for each."""
 
     def __init__(self, members: Iterable[N]) -> None:
@@ -41,5 +39,5 @@ class Directory(Generic[N]):
         return self._by_label[fields]
 
 
-def called(members: Iterable[N], text: str) -> list[N]:
+def called[N: Named](members: Iterable[N], text: str) -> list[N]:
     return Directory(members).called(text)

@@ -92,7 +92,7 @@ def decode(data: bytes, charset: str = "") -> str:
 def _known(charset: str) -> str:
     try:
         name = codecs.lookup(charset or "utf-8").name
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         name = ""
     if not _CHARSETS.fullmatch(name):
         raise SheetError(0, f"the encoding {charset[:40]!r} is not known here: save the file as UTF-8")

@@ -32,7 +32,9 @@ _REMARKS = {"total": "this is a total, and no member", "note": "this is a note o
 class TableReader:
     def __init__(self, upload: Upload, listing: Listing, chosen: Chosen) -> None:
         self._upload, self._listing, self._chosen = upload, listing, chosen
-        self._places = {one.role: one.number - 1 for one in upload.columns if one.role not in (None, "postal")}
+        self._places: dict[Role | None, int] = {
+            one.role: one.number - 1 for one in upload.columns if one.role not in (None, "postal")
+        }
         self._postal = _postal_lines(upload.columns)
         self._weight_place = self._places.get("weight")
         self._weights, self._mark = self._weight_column()

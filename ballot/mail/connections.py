@@ -8,7 +8,7 @@ import secrets
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from .message import MailMessage
 from .provider import Provider
@@ -17,7 +17,6 @@ from .transport import Delivery, MailDown, MailSession
 
 log = logging.getLogger("ballot.mail")
 
-T = TypeVar("T")
 
 KEPT_S = 60.0
 """How long a connection stays open for the next message. Providers block an account that logs in too often."""
@@ -128,7 +127,7 @@ class MailConnections:
         await self._in_thread(line.ending.close)
         await self._provider.release(line.lease)
 
-    async def _in_thread(self, work: Callable[..., T], *arguments: object) -> T:
+    async def _in_thread[T](self, work: Callable[..., T], *arguments: object) -> T:
         return await asyncio.get_running_loop().run_in_executor(self._threads, work, *arguments)
 
 

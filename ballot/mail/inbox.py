@@ -155,7 +155,7 @@ def _read_folder(client: IMAPClient, folder: str, reading: Reading) -> None:
         batch = uids[: 1 if is_retry else BATCH]
         try:
             reading.bounces += _fetch_bounces(client, batch)
-        except (IMAPClientError, OSError):
+        except IMAPClientError, OSError:
             if is_retry:
                 log.warning("a message that cannot be fetched was skipped", extra={"folder": folder, "uid": batch[0]})
                 reading.bookmarks[folder] = Bookmark(validity, batch[0])

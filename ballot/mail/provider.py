@@ -85,7 +85,7 @@ class Trouble(msgspec.Struct, frozen=True):
     def is_grave(self) -> bool:
         return self.cause != "throttled" or self.until - self.since > USUAL_THROTTLING_S
 
-    def prolonged(self, backoff: Backoff, now: float) -> "Trouble":
+    def prolonged(self, backoff: Backoff, now: float) -> Trouble:
         """Returns the same trouble, with its next pause beginning now."""
         pause_s = int(backoff.after(self.pause_s))
         return msgspec.structs.replace(self, until=now + pause_s, pause_s=pause_s)

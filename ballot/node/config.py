@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import quote, urlsplit, urlunsplit
 
 import click
@@ -32,7 +32,6 @@ from ..mail.address import BadAddress
 from ..mail.limits import MailLimits, read_rate
 from ..mail.message import read_sender
 
-T = TypeVar("T")
 DEFAULT_SECRETS = "/run/secrets"
 
 
@@ -222,7 +221,7 @@ def _is_number(text: str) -> bool:
     return text.isascii() and text.isdigit()
 
 
-def _by_node(name: str, text: str, read: Callable[[str, str], T]) -> dict[int, T]:
+def _by_node[T](name: str, text: str, read: Callable[[str, str], T]) -> dict[int, T]:
     """Reads `1=address,2=address`."""
     found: dict[int, T] = {}
     for item in filter(None, text.split(",")):
@@ -275,7 +274,7 @@ def _sender(text: str) -> str:
 def _provider(
     env: Mapping[str, str], secrets: tuple[Path, ...], *, only: bool, max_age_s: int
 ) -> OpenIdProvider | None:
-    def read(name: str, reader: Callable[[str], T]) -> T:
+    def read[T](name: str, reader: Callable[[str], T]) -> T:
         try:
             return reader(env.get(name, ""))
         except ValueError as error:

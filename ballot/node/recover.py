@@ -162,7 +162,7 @@ async def _answers(connecting: Awaitable[tuple[asyncio.StreamReader, asyncio.Str
     try:
         async with asyncio.timeout(CONNECT_TIMEOUT_S):
             _, writer = await connecting
-    except (OSError, TimeoutError):
+    except OSError, TimeoutError:
         return False
     writer.close()
     return True

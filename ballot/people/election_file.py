@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -21,8 +21,6 @@ from ..voting.definitions.looks import check_apart, check_shown
 from ..voting.definitions.question import DefinitionError, Question
 from ..voting.drafts.requests import DraftBody
 from ..voting.trustee import MOST_TRUSTEES
-
-T = TypeVar("T")
 
 
 class ElectionFileError(Exception):
@@ -75,7 +73,7 @@ def reading(path: Path) -> Iterator[None]:
         raise ElectionFileError(f"{path}: {reason}") from error
 
 
-def read_json(path: Path, encoding: str, shape: type[T]) -> T:
+def read_json[T](path: Path, encoding: str, shape: type[T]) -> T:
     text = sheet.decode(path.read_bytes(), encoding)
     json.loads(text, object_pairs_hook=_refuse_twins)
     return msgspec.json.decode(text, type=shape)

@@ -32,7 +32,7 @@ async def _advise(client: Organiser, election: bytes, secret: str, name: str, de
     """Without an answer it says nothing, because a guess could cost a vote."""
     try:
         need = (await client.key_need(election))[secret]
-    except (Refused, NoAnswer):
+    except Refused, NoAnswer:
         return
     if need is None:
         return

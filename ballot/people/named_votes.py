@@ -20,7 +20,7 @@ def is_named(election: Fields) -> bool:
     return is_named_vote(election.get("scheme"))
 
 
-async def read_named_votes(held: "Keeping", election: Fields) -> dict[str, Any]:
+async def read_named_votes(held: Keeping, election: Fields) -> dict[str, Any]:
     """The field `named` for the committee's results of a named vote. It has the code file's names if there is one."""
     if not (is_named(election) and election["status"] == "tallied" and election["seat"]):
         return {}

@@ -6,7 +6,7 @@ import sys
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import AbstractAsyncContextManager
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 
@@ -20,8 +20,6 @@ from ..replay.options import read_election
 from ..replay.terminal import say
 from ..voting.harmless import plain
 
-T = TypeVar("T")
-Command = TypeVar("Command", bound=Callable[..., Any])
 secret_file = click.Path(exists=True, dir_okay=False, allow_dash=True, path_type=Path)
 
 password_option = click.option(
@@ -42,7 +40,7 @@ nodes_option = click.option(
 )
 
 
-def with_options(*options: Callable[[Command], Command]) -> Callable[[Command], Command]:
+def with_options[Command: Callable[..., Any]](*options: Callable[[Command], Command]) -> Callable[[Command], Command]:
     """One decorator for several options, in the order of the help."""
 
     def decorate(command: Command) -> Command:
@@ -141,7 +139,7 @@ def _field_lines(fields: dict[str, Any]) -> Iterator[str]:
         yield f"{name.replace('_', ' ')}: {value}"
 
 
-def run(
+def run[T](
     opening: Callable[..., AbstractAsyncContextManager[T]],
     work: Callable[[T], Awaitable[dict[str, Any]]],
     options: dict[str, Any],

@@ -6,7 +6,6 @@ import threading
 from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from typing import TypeVar
 
 from ..client.account import Account
 from ..client.api import TIMEOUT_S, Api, Connections, Refused
@@ -14,7 +13,6 @@ from ..client.personal_link import sign_in_with_link
 from ..client.voting_code import sign_in_with_code
 from ..people import prompts
 
-T = TypeVar("T")
 AskCode = Callable[[Refused | None], str]
 CODE_TRIES = 5
 
@@ -31,7 +29,7 @@ class BlockingSession:
         self._renew: Callable[[], Awaitable[object]] | None = None
         self._turn = threading.Lock()
 
-    def run(self, step: Callable[[], Awaitable[T]]) -> T:
+    def run[T](self, step: Callable[[], Awaitable[T]]) -> T:
         """Runs a step to its end. If the access token has expired, renews it and runs the step again."""
         with self._turn:
             if not _is_in_event_loop():
@@ -39,12 +37,12 @@ class BlockingSession:
             with ThreadPoolExecutor(1) as thread:
                 return thread.submit(self._run_in_new_loop, step).result()
 
-    def _run_in_new_loop(self, step: Callable[[], Awaitable[T]]) -> T:
+    def _run_in_new_loop[T](self, step: Callable[[], Awaitable[T]]) -> T:
         # With a factory, the runner leaves the thread's own loop in place.
         with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
             return runner.run(self._run_signed_in(step))
 
-    async def _run_signed_in(self, step: Callable[[], Awaitable[T]]) -> T:
+    async def _run_signed_in[T](self, step: Callable[[], Awaitable[T]]) -> T:
         async with self.connections:
             try:
                 return await step()
@@ -104,7 +102,7 @@ class BlockingSession:
         finally:
             self._forget_login()
 
-    def _enter(self, sign_in: Callable[[], Awaitable[T]]) -> T:
+    def _enter[T](self, sign_in: Callable[[], Awaitable[T]]) -> T:
         self._forget_login()
         answer = self.run(sign_in)
         self._renew = sign_in

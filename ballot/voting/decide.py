@@ -23,7 +23,7 @@ from .election.book import DECISIONS, Denied, Happening, enforce, objections, ro
 from .election.committee import with_actor
 from .events import EventError, read_event
 from .fold import fold
-from .state import MOST, Place, Put, R, TableRow, View, merge
+from .state import MOST, Place, Put, TableRow, View, merge
 
 Decide = Callable[[View, Command, int], Decision]
 Completion = Callable[[Sequence[Happening]], Sequence[Happening]]
@@ -100,7 +100,7 @@ class _Overlay:
             if isinstance(change, Put):
                 self._changes.setdefault((change.table, change.key), []).append((entry.index, change))
 
-    def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
+    def get[R: TableRow](self, row: type[R], /, *key: bytes | int | str) -> R | None:
         place = row.table, key
         if (changes := self._changes.get(place)) is None:
             return self._before.get(row, *key)

@@ -37,7 +37,7 @@ from .election.messages import KINDS, Cause, Event, EventError, PrivatePart, Unk
 from .election.retraction import AttendanceRetracted
 from .election.second_step import RecoveryCodesRenewed, RecoveryCodeUsed, SecondStepDisabled, SecondStepEnabled
 
-from .election.messages import Count, Epoch, Hash, Id, Name, Node, P, Prime, Rsa2048, Rsa3072, Weight  # isort: skip
+from .election.messages import Count, Epoch, Hash, Id, Name, Node, Prime, Rsa2048, Rsa3072, Weight  # isort: skip
 from .election.nodes import ClockSetBack, MembersAnnounced, MembersChanged, PagesPublished, TermOpened
 from .election.opening import ElectionOpened, ElectionStarted, RollFrozen
 from .election.paper import PaperBallotsConfirmed, PaperBallotsEntered, PaperVotersTicked, PaperVotersUnticked

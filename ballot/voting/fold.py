@@ -22,7 +22,7 @@ def fold(entry: Entry) -> list[Change]:
     """
     try:
         event = read_event(entry)
-    except (EventError, UnknownKind):
+    except EventError, UnknownKind:
         return []
     changes = _changes(event, entry)
     if changes is None and entry.private is not None:
@@ -34,7 +34,7 @@ def _changes(event: Event, entry: Entry) -> list[Change] | None:
     """Returns the changes, or None if a value does not fit into the tables."""
     try:
         changes = [change for changes_of in CHANGES.get(type(event), ()) for change in changes_of(event, entry)]
-    except (Violation, ValueError, LookupError, TypeError, AttributeError, OverflowError):
+    except Violation, ValueError, LookupError, TypeError, AttributeError, OverflowError:
         return None
     if event.command is not UNSET:
         changes.append(put(t.Done, event.command))  # The idempotency key, by which `decide` recognises a retry.

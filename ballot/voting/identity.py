@@ -11,9 +11,8 @@ False
 
 import unicodedata
 from collections.abc import Iterable, Iterator
-from typing import Generic, NamedTuple, Self, TypeVar
+from typing import NamedTuple, Self
 
-T = TypeVar("T")
 Part = str | bytes
 
 
@@ -49,7 +48,7 @@ def is_same(one: Identity, other: Identity) -> bool:
     return bool(one.name) and one.name == other.name
 
 
-class IdentityIndex(Generic[T]):
+class IdentityIndex[T]:
     """Finds the values of everybody who `is_same`, without comparing all with all, even behind one mailbox."""
 
     def __init__(self) -> None:

@@ -91,7 +91,7 @@ def named_election(entry: Entry) -> bytes:
     """The id in the entry's field `election`, even if its kind is unknown. Empty if there is none."""
     try:
         election = getattr(read_event(entry), "election", None)
-    except (EventError, UnknownKind):
+    except EventError, UnknownKind:
         try:
             election = entry.fields.get("election")
         except EntryError:
@@ -113,7 +113,7 @@ def require_known_kinds(kinds: Iterable[str]) -> None:
 def _declared_values(entry: Entry) -> dict[str, Any] | None:
     try:
         event = read_event(entry)
-    except (EventError, UnknownKind):
+    except EventError, UnknownKind:
         return None
     return {name: value for name, value in msgspec.structs.asdict(event).items() if value is not UNSET}
 

@@ -14,7 +14,7 @@ def asks(entry: Entry) -> list[Place]:
     """Returns the rows that must be loaded before `check`."""
     try:
         return rows_for(read_event(entry))
-    except (EventError, UnknownKind):
+    except EventError, UnknownKind:
         return []
 
 

@@ -21,7 +21,7 @@ from collections.abc import Iterable
 from functools import cache
 from importlib import import_module
 from types import ModuleType
-from typing import TYPE_CHECKING, Any, Generic, Literal, Protocol, TypeVar, get_args
+from typing import TYPE_CHECKING, Any, Literal, Protocol, get_args
 
 from msgspec import UNSET, UnsetType
 
@@ -40,8 +40,6 @@ SchemeName = Literal["blind", "mixnet", "open"]
 SCHEME_NAMES: tuple[SchemeName, ...] = get_args(SchemeName)
 DEFAULT_SCHEME: SchemeName = "blind"
 """Drafts, definitions and tables leave this one out."""
-
-D = TypeVar("D", bound="Definition")
 
 
 class SchemeError(Exception):
@@ -72,7 +70,7 @@ class GivingUp(Protocol):
     def reason(self) -> str: ...
 
 
-class Scheme(ABC, Generic[D]):
+class Scheme[D: "Definition"](ABC):
     """The `require_` methods raise `Violation`. A scheme names the rows that they read with `also_reads`."""
 
     definition: type[D]

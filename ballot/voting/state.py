@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 from types import NoneType
-from typing import Any, ClassVar, ParamSpec, Protocol, TypeVar, get_args
+from typing import Any, ClassVar, Protocol, get_args
 
 import msgspec
 from msgspec.structs import astuple, replace
@@ -32,14 +32,10 @@ class TableRow(msgspec.Struct, frozen=True, kw_only=True, array_like=True, gc=Fa
         return cls.table, key
 
 
-R = TypeVar("R", bound=TableRow)
-Columns = ParamSpec("Columns")
-
-
 class View(Protocol):
     """The state. On a node it has only the rows that were loaded, and raises KeyError for others."""
 
-    def get(self, row: type[R], /, *key: bytes | int | str) -> R | None: ...
+    def get[R: TableRow](self, row: type[R], /, *key: bytes | int | str) -> R | None: ...
 
 
 class Scope(Enum):
@@ -80,7 +76,7 @@ _ROWS: dict[str, type[TableRow]] = {}
 _SQL_TYPES = {bool: "boolean", int: "bigint", bytes: "bytea", str: "text"}
 
 
-def table(name: str, scope: Scope = Scope.PUBLIC) -> Callable[[type[R]], type[R]]:
+def table[R: TableRow](name: str, scope: Scope = Scope.PUBLIC) -> Callable[[type[R]], type[R]]:
     """Makes a struct the row of a table of the state."""
 
     def register(row: type[R]) -> type[R]:
@@ -118,11 +114,11 @@ class Put(msgspec.Struct, frozen=True, gc=False):
     add: Mapping[str, int] = {}
     once: bool = False
 
-    def __or__(self, more: "Put") -> "Put":
+    def __or__(self, more: Put) -> Put:
         """Both changes, which are of the same row and of different columns."""
         return Put(self.table, self.key, {**self.values, **more.values}, {**self.add, **more.add})
 
-    def only_if_new(self) -> "Put":
+    def only_if_new(self) -> Put:
         return replace(self, once=True)
 
 
@@ -144,7 +140,7 @@ class Plus(int):
     """In `put`: so much is added to the counter."""
 
 
-def put(row: Callable[Columns, TableRow], /, *key: Columns.args, **values: Columns.kwargs) -> Put:
+def put[**Columns](row: Callable[Columns, TableRow], /, *key: Columns.args, **values: Columns.kwargs) -> Put:
     """The change of one row, written like the row itself: `put(Election, name, status=OPEN, issued=Plus(1))`."""
     add = {}
     for column, value in values.items():
@@ -222,7 +218,7 @@ class MemoryTables:
             name: {} for name, table in TABLES.items() if table.scope in scopes
         }
 
-    def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
+    def get[R: TableRow](self, row: type[R], /, *key: bytes | int | str) -> R | None:
         columns = self.tables[row.table].get(key)
         return None if columns is None else row(**_not_null(columns))
 

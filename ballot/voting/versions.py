@@ -12,15 +12,12 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import cache
 from itertools import takewhile
-from typing import Any, NamedTuple, TypeVar, get_args, get_type_hints
+from typing import Any, NamedTuple, get_args, get_type_hints
 
 import msgspec
 from msgspec.structs import astuple, replace
 
 from ..ledger.decision import NewEvent
-
-_Test = TypeVar("_Test", bound=Callable[[Any], bool])
-_New = TypeVar("_New", bound=NewEvent)
 
 _TESTS: dict[type, list[tuple[int, Callable[[Any], bool]]]] = {}
 
@@ -41,13 +38,13 @@ class _LaterField(NamedTuple):
     default: object
 
 
-def needs_version(version: int) -> Callable[[_Test], _Test]:
+def needs_version[Test: Callable[[Any], bool]](version: int) -> Callable[[Test], Test]:
     """Registers a test of the commands and events that its argument `message` is annotated with.
 
     Name the command too, not only its event: an older leader would not check the event.
     """
 
-    def register(test: _Test) -> _Test:
+    def register(test: Test) -> Test:
         annotation = test.__annotations__["message"]
         for kind in get_args(annotation) or (annotation,):
             _TESTS.setdefault(kind, []).append((version, test))
@@ -56,7 +53,7 @@ def needs_version(version: int) -> Callable[[_Test], _Test]:
     return register
 
 
-def only_from(version: int, events: Iterable[_New]) -> list[_New]:
+def only_from[New: NewEvent](version: int, events: Iterable[New]) -> list[New]:
     return [replace(event, since=version) for event in events]
 
 

@@ -38,7 +38,7 @@ def _resident(pid: int) -> float:
     for one in with_children(pid):
         try:
             total += share_mib(one)
-        except (OSError, StopIteration):  # It has ended meanwhile.
+        except OSError, StopIteration:  # It has ended meanwhile.
             continue
     return total
 

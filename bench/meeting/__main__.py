@@ -55,8 +55,7 @@ class BrowserConnections(Connections):
 
 
 def on_three_nodes(keys: Sequence[RSAPrivateKey], scheme: str, *, kill_leader: bool) -> dict[str, float]:
-    asyncio.set_event_loop_policy(uvloop.EventLoopPolicy())  # The phones share the processor with the servers.
-    town = Town(Cluster.temporary())
+    town = Town(Cluster.temporary(), loop_factory=uvloop.new_event_loop)  # The phones share the servers' processor.
 
     async def kill() -> None:
         town.cluster.nodes[await town.leader() - 1].kill_ledger()

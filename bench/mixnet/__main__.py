@@ -6,7 +6,6 @@ python -m bench.mixnet
 import resource
 import secrets
 import time
-from typing import TypeVar
 
 import click
 
@@ -18,8 +17,6 @@ from ballot.schemes.mixnet.voting.mix import Mix
 from ballot.schemes.mixnet.voting.steps import Steps
 from bench.report import Row, show
 
-T = TypeVar("T")
-
 
 class Stopwatch:
     """Keeps the processor time of the latest run of each kind of work, and the longest step of all."""
@@ -28,7 +25,7 @@ class Stopwatch:
         self.seconds: dict[str, float] = {}
         self.longest_step = 0.0
 
-    def run(self, name: str, steps: Steps[T]) -> T:
+    def run[T](self, name: str, steps: Steps[T]) -> T:
         began = previous = time.process_time()
         try:
             while True:

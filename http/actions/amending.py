@@ -7,7 +7,7 @@ import asyncio
 import secrets
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 import msgspec
 
@@ -24,13 +24,11 @@ from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election
 
-T = TypeVar("T")
-
 ATTEMPTS = 30
 """Of changes that are sent at the same moment, one gets through in each round."""
 
 
-async def on_newest_draft(services: Services, attempt: Callable[[], Awaitable[T]]) -> T:
+async def on_newest_draft[T](services: Services, attempt: Callable[[], Awaitable[T]]) -> T:
     """Repeats `attempt`, which reads a draft and records its change, until no other change comes in between."""
     for _ in range(ATTEMPTS - 1):
         try:
@@ -42,7 +40,7 @@ async def on_newest_draft(services: Services, attempt: Callable[[], Awaitable[T]
     return await attempt()
 
 
-async def under_current_draft(
+async def under_current_draft[T](
     services: Services, row: queries.ElectionRow, attempt: Callable[[queries.ElectionRow], Awaitable[T]]
 ) -> T:
     """For a request that depends on a sealed draft. `attempt` holds it against the draft of the row that it gets, and

@@ -6,7 +6,7 @@ import secrets
 import time
 from collections import Counter
 from collections.abc import Awaitable, Callable, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from falcon.asgi import Request
 from redis.exceptions import RedisError
@@ -46,7 +46,6 @@ from .scheme import actions_of
 
 log = logging.getLogger("ballot.elections")
 
-T = TypeVar("T")
 
 PATIENCE_S, AGAIN_S = 10.0, 0.25
 KEY_TAKEN = ("NodeKeysMissing", "KeyReused")
@@ -141,7 +140,7 @@ async def _was_asked(services: Services, req: Request, user: bytes, row: queries
         return False
 
 
-async def with_free_keys(attempt: Callable[[], Awaitable[T]]) -> T:
+async def with_free_keys[T](attempt: Callable[[], Awaitable[T]]) -> T:
     """Tries again for a while if another election took a key first."""
     ends = time.monotonic() + PATIENCE_S
     while True:

@@ -3,7 +3,7 @@
 import dataclasses
 from collections.abc import Awaitable, Callable
 from functools import partial
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 from msgspec import Meta
 from msgspec.structs import replace
@@ -25,7 +25,6 @@ from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election
 
-T = TypeVar("T")
 YesNoIfAlone = Annotated[
     bool, Meta(description="In a further round, a question with a single candidate also gets `none_of_these`.")
 ]
@@ -92,7 +91,7 @@ async def with_inherited_rules(services: Services, draft: ElectionDraft, before:
     return with_omitted_rules(draft, before, family.questions(follows))
 
 
-async def in_readable_form(draft: ElectionDraft, record: Callable[[ElectionDraft], Awaitable[T]]) -> T:
+async def in_readable_form[T](draft: ElectionDraft, record: Callable[[ElectionDraft], Awaitable[T]]) -> T:
     """Records a new draft, or only its ballot while some node runs a version that could not read its contests."""
     try:
         return await record(draft)

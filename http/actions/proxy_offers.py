@@ -7,7 +7,7 @@ The member's answers wait inside the offer, so they reach no other holder, and e
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
-from typing import Literal, TypeVar
+from typing import Literal
 
 import msgspec
 from msgspec.structs import replace
@@ -52,9 +52,6 @@ class Offer(msgspec.Struct, frozen=True, array_like=True, omit_defaults=True):
 
     def ended(self, cause: Cause) -> EndedOffer:
         return EndedOffer(self.voter, self.holder, self.turn, cause, bool(self.packed_form))
-
-
-Record = TypeVar("Record", Offer, EndedOffer)
 
 
 def acceptance(election: bytes, voter: bytes, holder: bytes, turn: int) -> bytes:
@@ -137,7 +134,9 @@ class Offers:
     def _sealed(self, record: Offer | EndedOffer) -> bytes:
         return self._vault.seal(msgspec.msgpack.encode(record), self._name.encode())
 
-    def _opened(self, values: Iterable[bytes | str | None], kind: type[Record]) -> Iterator[Record]:
+    def _opened[Record: (Offer, EndedOffer)](
+        self, values: Iterable[bytes | str | None], kind: type[Record]
+    ) -> Iterator[Record]:
         for sealed in values:
             with suppress(VaultError):
                 if isinstance(sealed, bytes):

@@ -57,7 +57,7 @@ class RollCall:
     def fits_one_command(self) -> bool:
         return len(self.entitled) + len(self.absent) <= MAX_CALLED
 
-    async def record_ahead(self, services: Services, user: bytes, *, is_signed: bool) -> "RollCall":
+    async def record_ahead(self, services: Services, user: bytes, *, is_signed: bool) -> RollCall:
         """Records the roll before the opening if that is needed, and returns what the opening has to name.
 
         Whoever signs reads the roll, to compare it. Any other opening names its voters once more if they fit, since a

@@ -116,7 +116,7 @@ async def make_ruling(
 ) -> None:
     """The leader decides whether it fits. It is checked here too, because a leader of version 0.4 does not."""
     command, ruling, version = derive_id(req, user), body.ruling, None
-    fields = asdict(ruling) | {
+    fields: dict[str, Any] = asdict(ruling) | {
         "command": command,
         "election": election,
         "organiser": user,

@@ -51,7 +51,7 @@ class SchemeActions(ABC):
     ) -> AddKeys:
         """Refuses what the scheme cannot open, and waits for keys. Its result may be called several times."""
 
-    async def check_trustees(self, services: Services, election: bytes, draft: ElectionDraft) -> None:  # noqa: B027
+    async def check_trustees(self, services: Services, election: bytes, draft: ElectionDraft) -> None:
         """Raises what `prepare_keys` would refuse because of the trustees."""
 
     async def uses_earlier_key(self, services: Services, copy: bytes, draft: ElectionDraft) -> bool:
@@ -75,7 +75,7 @@ class SchemeActions(ABC):
         """Who voted how in a counted election, for a `user` on its committee. Empty if that is secret."""
         return []
 
-    async def forget_user(self, services: Services, user: bytes) -> None:  # noqa: B027
+    async def forget_user(self, services: Services, user: bytes) -> None:
         """Deletes what the scheme keeps outside the log for an account that was erased."""
 
 

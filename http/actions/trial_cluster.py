@@ -78,7 +78,7 @@ class LocalState:
     def sample(self) -> SampleProgress:
         try:
             return msgspec.json.decode(self._sample.read_bytes(), type=SampleProgress)
-        except (FileNotFoundError, msgspec.MsgspecError):
+        except FileNotFoundError, msgspec.MsgspecError:
             return SampleProgress()
 
     def note_sample(self, sample: SampleProgress) -> None:

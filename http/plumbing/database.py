@@ -8,14 +8,12 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Hashable
 from contextlib import AbstractAsyncContextManager, AsyncExitStack, asynccontextmanager
 from time import monotonic
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from psycopg import AsyncConnection
 from psycopg_pool import AsyncConnectionPool, PoolTimeout
 
 from ...ledger.errors import Unavailable
-
-T = TypeVar("T")
 
 LONGEST_WAIT_S = 30.0
 STUCK_S = 10.0
@@ -75,14 +73,14 @@ class SharedQueries:
         self._connect = connect
         self._waiting: dict[Hashable, asyncio.Task[Any]] = {}
 
-    async def ask(self, question: Callable[..., Awaitable[T]], *given: Hashable) -> T:
+    async def ask[T](self, question: Callable[..., Awaitable[T]], *given: Hashable) -> T:
         """`question(connection, *given)`. Others may get the same object, so do not change it."""
         key = question, given
         if key not in self._waiting:
             self._waiting[key] = asyncio.create_task(self._answer(question, given))
         return cast(T, await asyncio.shield(self._waiting[key]))
 
-    async def _answer(self, question: Callable[..., Awaitable[T]], given: tuple[Hashable, ...]) -> T:
+    async def _answer[T](self, question: Callable[..., Awaitable[T]], given: tuple[Hashable, ...]) -> T:
         async with AsyncExitStack() as stack:
             try:
                 connection = await stack.enter_async_context(self._connect())

@@ -16,7 +16,7 @@ import re
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any, Literal, TypeVar, get_args
+from typing import Any, Literal, get_args
 
 import msgspec
 from falcon.asgi import Request
@@ -54,8 +54,6 @@ RENEWED_FIELDS = frozenset(
 SECOND_STEP_HEADER = "Second-Step"
 SECOND_STEP_AGAIN_HEADER = "Second-Step-Again"
 SECOND_STEP_REFUSALS = "SecondStepNeeded WrongSecondStep AccountChanged UnknownUser"
-
-Method = TypeVar("Method", bound=Callable[..., Awaitable[Any]])
 
 
 @dataclass(frozen=True)
@@ -235,7 +233,7 @@ def _query(path: str, parameters: Mapping[str, inspect.Parameter]) -> type[msgsp
     return msgspec.defstruct("Query", fields, bases=(Input,), rename=lambda name: name.rstrip("_"))
 
 
-def route(
+def route[Method: Callable[..., Awaitable[Any]]](
     where: str,
     who: Who,
     refusals: str = "",

@@ -8,7 +8,6 @@ from contextlib import AbstractContextManager, ExitStack, asynccontextmanager, c
 from dataclasses import dataclass
 from time import monotonic
 from types import TracebackType
-from typing import TypeVar
 
 from falcon.asgi import Request, Response
 from redis.asyncio import Redis
@@ -16,7 +15,6 @@ from redis.asyncio import Redis
 from ...ledger.format.frame import frame
 from .problems import Refused
 
-T = TypeVar("T")
 RATE_HEADERS = ("RateLimit-Limit", "RateLimit-Remaining", "RateLimit-Reset")
 APP_GUESSES = ("guess-app", "guess-app-day")
 ENDLESS = 1 << 30
@@ -231,7 +229,7 @@ HELD = "ballot.held"
 """The name under which a request remembers what it must free at its end."""
 
 
-def hold(req: Request, place: AbstractContextManager[T]) -> T:
+def hold[T](req: Request, place: AbstractContextManager[T]) -> T:
     """Takes a place for this request until the whole answer is sent, or the client goes away.
 
     The place is counted now. If it were counted when the answer begins, too many requests could come in at once. Raises

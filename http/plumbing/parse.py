@@ -5,7 +5,7 @@ import json
 import sys
 from collections.abc import Iterable
 from functools import cache
-from typing import Annotated, Any, Literal, TypeVar
+from typing import Annotated, Any, Literal
 
 import msgspec
 from falcon import parse_header
@@ -33,8 +33,6 @@ BODY_TIMEOUT_S = 30.0
 
 # Above this, a float cannot hold every integer.
 MOST_EXACT = 2**53
-
-S = TypeVar("S", bound=msgspec.Struct)
 
 
 Flag = Literal["0", "1"]
@@ -110,7 +108,7 @@ def _decoder(shape: type[msgspec.Struct]) -> msgspec.json.Decoder[Any]:
     return msgspec.json.Decoder(shape, dec_hook=_decode_hook)
 
 
-def decode(shape: type[S], data: bytes) -> S:
+def decode[S: msgspec.Struct](shape: type[S], data: bytes) -> S:
     """Decodes JSON. Raises Refused(MalformedBody), which names the place but repeats nothing of the body."""
     try:
         try:
@@ -172,7 +170,7 @@ async def read_body(req: Request, limit: int, timeout_s: float = 0.0) -> bytes:
     return bytes(body)
 
 
-async def read_json(req: Request, shape: type[S], limit: int) -> S:
+async def read_json[S: msgspec.Struct](req: Request, shape: type[S], limit: int) -> S:
     """The body as `shape`. A missing body counts as `{}`. Raises Refused."""
     body = await read_body(req, limit)
     if body and media_type(req) != JSON:
@@ -181,7 +179,7 @@ async def read_json(req: Request, shape: type[S], limit: int) -> S:
     return decode(shape, body or b"{}")
 
 
-def read_query(req: Request, shape: type[S]) -> S:
+def read_query[S: msgspec.Struct](req: Request, shape: type[S]) -> S:
     """The query string as `shape`, without `consistency`, which every GET accepts. Raises Refused."""
     given = {name: value for name, value in req.params.items() if name != "consistency" or req.method not in READS}
     if not all(isinstance(value, str) for value in given.values()):

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Awaitable, Iterator, Sequence
-from typing import TypeVar
 
 from falcon.asgi import Request
 from prometheus_client import generate_latest
@@ -20,8 +19,6 @@ from ..plumbing.proxies import is_from_inside
 from ..plumbing.room import room_of
 from ..services import Routes
 from ..views.host import METRICS_CLOSED, read_status
-
-T = TypeVar("T")
 
 CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
 PROBE_TIMEOUT_S = 3.0
@@ -90,9 +87,9 @@ class _Seen(Collector):
             yield GaugeMetricFamily(name, what, value=value)
 
 
-async def _or_none(work: Awaitable[T]) -> T | None:
+async def _or_none[T](work: Awaitable[T]) -> T | None:
     try:
         async with asyncio.timeout(PROBE_TIMEOUT_S):
             return await work
-    except (Unavailable, TimeoutError, RedisError, DatabaseError, OSError):
+    except Unavailable, TimeoutError, RedisError, DatabaseError, OSError:
         return None

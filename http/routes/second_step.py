@@ -17,7 +17,7 @@ from ..plumbing.parse import B64, Input, Text, doc
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.authenticator import compact, matching_step, new_recovery_codes, new_secret, recovery_hash, setup_uri
-from ..signin.pending_changes import Pending, PendingApp, PendingChanges, PendingCodes
+from ..signin.pending_changes import PendingApp, PendingChanges, PendingCodes
 from ..signin.recent_codes import CodeScope, Factor
 from ..signin.second_step import codes_left
 from .signin.auth import AccountRoutes, TokenSet, language_of
@@ -205,7 +205,9 @@ class SecondStepRoutes(AccountRoutes):
         await self._pending.save(req.context.bearer.login, app)
         return app
 
-    async def _resume(self, req: Request, account: AccountRow, kind: type[Pending]) -> Pending | None:
+    async def _resume[Pending: PendingApp](
+        self, req: Request, account: AccountRow, kind: type[Pending]
+    ) -> Pending | None:
         """Returns the change that waits. Going on with it is a lasting change, unless the owner has no code left."""
         change = await self._pending.load(req.context.bearer.login, kind, account.recovery_codes_at)
         if change is None or change.is_last_resort:

@@ -8,7 +8,7 @@ import logging
 from contextlib import suppress
 from math import inf
 from time import monotonic, time
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urljoin, urlsplit
 
 import aiohttp
@@ -29,7 +29,6 @@ from .provider import GOOGLE, OpenIdProvider
 
 log = logging.getLogger("ballot.auth")
 
-T = TypeVar("T")
 
 TIMEOUT_S = 5
 KEPT_S = 10.0
@@ -238,7 +237,7 @@ def _origin(url: str) -> tuple[str, str | None, int]:
     return parts.scheme, parts.hostname, parts.port or (443 if parts.scheme == "https" else 80)
 
 
-async def _ask(url: str, shape: type[T], headers: dict[str, str] | None = None, form: str | None = None) -> T:
+async def _ask[T](url: str, shape: type[T], headers: dict[str, str] | None = None, form: str | None = None) -> T:
     """The answer to one request, which posts `form` if there is one."""
     answer, body = await (_follow(url, headers) if form is None else _request(url, headers, form))
     if answer.status >= 500 or answer.status == 429:

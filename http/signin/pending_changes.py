@@ -1,7 +1,5 @@
 """Keeps a new app's secret and new recovery codes outside the log, until their owner has confirmed them."""
 
-from typing import TypeVar
-
 import msgspec
 from redis.asyncio import Redis
 
@@ -27,7 +25,6 @@ class PendingCodes(PendingApp, frozen=True, kw_only=True):
     codes: list[str]
 
 
-Pending = TypeVar("Pending", bound=PendingApp)
 _PURPOSES: dict[type[PendingApp], str] = {PendingApp: "app setup", PendingCodes: "new recovery codes"}
 
 
@@ -43,7 +40,7 @@ class PendingChanges:
         name = self._name(login, type(change))
         await self._redis.set(name, self._vault.seal(msgspec.msgpack.encode(change), name.encode()), ex=PENDING_S)
 
-    async def load(self, login: bytes, kind: type[Pending], basis: int) -> Pending | None:
+    async def load[Pending: PendingApp](self, login: bytes, kind: type[Pending], basis: int) -> Pending | None:
         """Returns the change that waits, unless the account's second step has changed since it began."""
         name = self._name(login, kind)
         sealed = await self._redis.get(name)

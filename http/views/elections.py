@@ -348,7 +348,7 @@ def readable(
         name = seen.election.election
         try:
             yield view(seen, trustees[name], decode_draft(documents[name][0]), corrected[name])
-        except (DocumentError, msgspec.ValidationError):
+        except DocumentError, msgspec.ValidationError:
             log.exception("an election cannot be shown", extra={"election": seen.election.election.hex()})
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Annotated, Literal, get_args
+from typing import Annotated, Any, Literal, get_args
 
 import msgspec
 
@@ -207,7 +207,7 @@ def _own_text(text: str, answers: Sequence[ContestAnswer]) -> str:
 
 
 def _contest_answer_view(answer: ContestAnswer) -> ContestAnswerView:
-    ids = {"contest": B64(answer.contest), "wording": B64(answer.wording)}
+    ids: dict[str, Any] = {"contest": B64(answer.contest), "wording": B64(answer.wording)}
     return ContestAnswerView(**{name: getattr(answer, name) for name in ContestAnswerView.__struct_fields__} | ids)
 
 

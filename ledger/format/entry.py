@@ -18,7 +18,7 @@ True
 import hashlib
 import hmac
 from functools import cached_property
-from typing import Any, TypeVar
+from typing import Any
 
 import msgpack
 import msgspec
@@ -27,8 +27,6 @@ from ..raft.messages import Conf
 from .frame import FrameError, frame, frame_hash, parse_frame, read_u64, u64
 from .members import CONF_KINDS, MembershipError, membership_of
 from .unpack import UnpackError, unpack
-
-T = TypeVar("T")
 
 ZERO_HASH = bytes(32)
 SALT_BYTES = 32
@@ -74,7 +72,7 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
         """The public payload, decoded. Raises EntryError if it is not a map with text keys."""
         return decode_map(self.public)
 
-    def said(self, kind: type[T]) -> T:
+    def said[T](self, kind: type[T]) -> T:
         """Decodes the public payload as the type `kind`, and caches it. Raises EntryError, msgspec.ValidationError."""
         value = self.__dict__.get("_said")
         if type(value) is not kind:
@@ -102,7 +100,7 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
         return {} if self.private is None else decode_map(self.private)
 
 
-def _decode_canonical(payload: bytes, kind: type[T]) -> T | None:
+def _decode_canonical[T](payload: bytes, kind: type[T]) -> T | None:
     """Decodes a short payload quickly, if it has exactly the bytes that this version writes, and else returns None.
 
     Other bytes could mean something else to `decode_map`, which is authoritative.
@@ -111,7 +109,7 @@ def _decode_canonical(payload: bytes, kind: type[T]) -> T | None:
         return None
     try:
         value = msgspec.msgpack.decode(payload, type=kind)
-    except (ValueError, msgspec.MsgspecError, RecursionError):
+    except ValueError, msgspec.MsgspecError, RecursionError:
         return None
     return value if msgspec.msgpack.encode(value) == payload else None
 

@@ -65,7 +65,7 @@ class _Layout(NamedTuple):
     lengths: tuple[int, ...]
 
     @classmethod
-    def of(cls, head: bytes, fields: list[bytes]) -> "_Layout":
+    def of(cls, head: bytes, fields: list[bytes]) -> _Layout:
         lengths = tuple(map(len, fields))
         form = f">{len(head)}s" + "".join(f"I{length}s" for length in lengths)
         return cls(struct.Struct(form).unpack, lengths)

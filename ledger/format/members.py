@@ -8,12 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar
+from typing import Any
 
 from ..raft.messages import Conf
 from .checkpoint import CheckpointError, Member
-
-T = TypeVar("T")
 
 CONF_KINDS = frozenset({"Genesis", "NodeAdded", "NodeRemoved", "NodeKeyRotated", "ClusterRecovered"})
 ANNOUNCED = "MembersAnnounced"
@@ -175,7 +173,7 @@ def record_of(fields: Mapping[str, Any]) -> NodeRecord:
     )
 
 
-def typed(value: Any, kind: type[T]) -> T:
+def typed[T](value: Any, kind: type[T]) -> T:
     """Checks for exactly this type. `bytes(32)` would accept a number and make a key of zeros, and True is an int."""
     if type(value) is not kind:
         raise TypeError(f"{type(value).__name__} where {kind.__name__} was expected")

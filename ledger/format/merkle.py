@@ -93,7 +93,7 @@ class Tree:
         self._completed: list[tuple[int, int, bytes]] = []
 
     @classmethod
-    def load(cls, size: int, tail: Sequence[bytes], tiles: Mapping[TileId, bytes]) -> "Tree":
+    def load(cls, size: int, tail: Sequence[bytes], tiles: Mapping[TileId, bytes]) -> Tree:
         """Restores the tree of `size` leaves from the last `size % 256` leaf hashes and the tiles `edge_tiles(size)`.
 
         Raises TileError if one is missing, has the wrong length, or does not fit another. This does not find all
@@ -233,7 +233,7 @@ class Tree:
         if oldest is not None:
             self._remember((level, number - RECENT_TILES), oldest)
 
-    def _remember(self, tile_id: TileId, tile: "_Tile") -> None:
+    def _remember(self, tile_id: TileId, tile: _Tile) -> None:
         self._cache[tile_id] = tile
         if len(self._cache) > CACHED_TILES:
             self._cache.popitem(last=False)
@@ -245,7 +245,7 @@ class Tree:
             or (level, number) in self._cache
         )
 
-    def _tile(self, level: int, number: int) -> "_Tile":
+    def _tile(self, level: int, number: int) -> _Tile:
         if number == self._size >> TILE_HEIGHT * (level + 1):
             return self._partial[level]
         tile_id = level, number
@@ -262,7 +262,7 @@ class Tree:
         width = TILE_HEIGHT - row
         return self._tile(level, index >> width).rows[row][index & ((1 << width) - 1)]
 
-    def _check_tile(self, level: int, number: int, tile: "_Tile") -> None:
+    def _check_tile(self, level: int, number: int, tile: _Tile) -> None:
         if tile.root != self._node(TILE_HEIGHT * (level + 1), number):
             raise TileError(f"tile {level}/{number} does not match the hash above it")
 
@@ -314,7 +314,7 @@ class _Tile:
         self.rows: tuple[list[bytes], ...] = tuple([] for _ in range(TILE_HEIGHT))
 
     @classmethod
-    def of(cls, hashes: Iterable[bytes]) -> "_Tile":
+    def of(cls, hashes: Iterable[bytes]) -> _Tile:
         tile = cls()
         for value in hashes:
             if len(value) != HASH_SIZE:
@@ -323,7 +323,7 @@ class _Tile:
         return tile
 
     @classmethod
-    def parse(cls, data: bytes) -> "_Tile":
+    def parse(cls, data: bytes) -> _Tile:
         if len(data) != TILE_SIZE:
             raise TileError(f"a complete tile of {len(data)} bytes")
         return cls.of(data[start : start + HASH_SIZE] for start in range(0, TILE_SIZE, HASH_SIZE))

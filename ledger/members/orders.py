@@ -153,7 +153,7 @@ def agrees(members: Membership, before: int, node: int, order: bytes, signature:
     """Whether this member signed the order."""
     try:
         rsa.verify(members.node(node).rsa, signature, agreement(members.origin, before, node, order))
-    except (MembershipError, rsa.BadSignature):
+    except MembershipError, rsa.BadSignature:
         return False
     return True
 

@@ -55,7 +55,7 @@ class _MemberHistory(msgspec.Struct, frozen=True):
     membership: Membership
     recoveries: tuple[bytes, ...] = ()
 
-    def after(self, change: Entry) -> "_MemberHistory":
+    def after(self, change: Entry) -> _MemberHistory:
         if change.index <= self.since or change.kind not in CONF_KINDS:
             return self
         if change.kind == RECOVERED:

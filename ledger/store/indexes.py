@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from typing import Any, TypeVar
+from typing import Any
 
 import psycopg
 from psycopg import AsyncConnection, errors, sql
@@ -14,7 +14,6 @@ from .maintenance import when_lock_is_free
 
 log = logging.getLogger("ballot.database")
 
-T = TypeVar("T")
 
 PATIENCE_S = 60.0
 MAX_REPAIRS = 200
@@ -51,7 +50,7 @@ async def repair(dsn: str, reason: str) -> None:
     await recreate_index(dsn, damage)
 
 
-async def recreating_indexes(dsn: str, step: Callable[[], Awaitable[T]]) -> T:
+async def recreating_indexes[T](dsn: str, step: Callable[[], Awaitable[T]]) -> T:
     """Repeats the step until it meets no damaged index. Raises StorageDamaged for other corruption."""
     for _ in range(MAX_REPAIRS):
         try:

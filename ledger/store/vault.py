@@ -58,7 +58,7 @@ class Vault:
         for aead in self._newest_first:
             try:
                 return aead.decrypt(sealed[:NONCE_BYTES], sealed[NONCE_BYTES:], context)
-            except (InvalidTag, ValueError):
+            except InvalidTag, ValueError:
                 continue
         raise VaultError("sealed bytes do not open under this data key")
 

@@ -4,7 +4,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-
 HERE = Path(__file__).parent
 
 subprocess.run([sys.executable, "-m", "scripts.api_types"], cwd=HERE.parents[1], check=True)

@@ -9,7 +9,7 @@ import logging
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from hashlib import sha256
-from typing import Any, Generic, TypeVar, cast
+from typing import Any, cast
 from weakref import WeakSet, WeakValueDictionary
 
 import msgspec
@@ -20,7 +20,6 @@ from .rows import Connection, Values, column, write
 
 log = logging.getLogger("ballot.projections")
 
-T = TypeVar("T")
 
 KEPT = 256
 POLL_S = 0.05
@@ -40,7 +39,7 @@ delete from derived using stored
 where derived.subject = stored.subject and derived.claimed_at < stored.claimed_at"""
 _RELEASE = "delete from derived where version = %s and document is null"
 
-_CACHES: WeakSet["Derived[Any]"] = WeakSet()
+_CACHES: WeakSet[Derived[Any]] = WeakSet()
 
 
 def forget_derived() -> None:
@@ -49,7 +48,7 @@ def forget_derived() -> None:
         cache.forget()
 
 
-class Derived(Generic[T]):
+class Derived[T]:
     def __init__(self, shape: type[T]) -> None:
         self._shape = shape
         self._kept: dict[bytes, T] = {}
@@ -86,7 +85,7 @@ class Derived(Generic[T]):
     async def _derive(self, connection: Connection, version: bytes, derive: Callable[[], Awaitable[T]]) -> T:
         try:
             value = self._keep(version, await derive())
-        except (Exception, asyncio.CancelledError):
+        except Exception, asyncio.CancelledError:
             await _give_up(connection, version)
             raise
         document = msgspec.json.encode(value)

@@ -6,12 +6,9 @@ Each statement is a transaction of its own, so it does not matter that the reade
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import AbstractAsyncContextManager, AsyncExitStack, asynccontextmanager
-from typing import Any, ParamSpec, TypeVar, cast
+from typing import Any, cast
 
 from .rows import Connection
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 class Lease:
@@ -54,7 +51,7 @@ async def released(connection: Connection | Lease) -> AsyncIterator[None]:
     await connection.acquire()
 
 
-async def in_thread(connection: Connection, work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+async def in_thread[**P, T](connection: Connection, work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
     """`asyncio.to_thread`, without holding the connection meanwhile."""
     async with released(connection):
         return await asyncio.to_thread(work, *args, **kwargs)

@@ -11,7 +11,7 @@ from ...ledger.store.vault import Vault, VaultError
 from ...ledger.turns import take_turn
 from ...voting.election.redaction import COPIED, CopiedPart
 from ...voting.election.second_step import AccountPart
-from ...voting.events import ListedAddress, P, PrivateAddress, PrivateAddresses, read_private
+from ...voting.events import ListedAddress, PrivateAddress, PrivateAddresses, PrivatePart, read_private
 from .rows import Connection, column, select
 
 _AT_ONCE = 500
@@ -46,7 +46,7 @@ class PrivateReader:
         self._vault = vault
         self._skips_lost = skips_lost
 
-    async def read(self, connection: Connection, index: int, shape: type[P]) -> P | None:
+    async def read[P: PrivatePart](self, connection: Connection, index: int, shape: type[P]) -> P | None:
         """The private part of entry `index`, if there is one. Raises EntryError, VaultError.
 
         A lost part of a second step gives None too, because its remedy is not the backup that PartLost names.
@@ -110,7 +110,7 @@ class PrivateReader:
             for row in await select(connection, _SEALED, (indexes[start : start + _AT_ONCE],)):
                 try:
                     entries[row[0]] = self._open(*row)
-                except (VaultError, EntryError):
+                except VaultError, EntryError:
                     if self._vault.repair is None and not self._skips_lost:
                         raise
         return entries

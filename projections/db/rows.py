@@ -1,7 +1,7 @@
 """Runs queries. Each must be fixed text in the code, with a place for each value: `%b`, `%s`, or `%(name)b`."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from psycopg import AsyncClientCursor, AsyncConnection, adapters
 from psycopg.adapt import Dumper
@@ -14,7 +14,6 @@ from ...ledger.store.lane import array
 Connection = AsyncConnection[Any]
 Query = str | Composed
 Values = Sequence[Any] | Mapping[str, Any]
-T = TypeVar("T")
 
 _WRITING = "set transaction read write; set local synchronous_commit = off; "
 
@@ -41,12 +40,12 @@ def quoted(columns: Iterable[str]) -> str:
     return ", ".join(f'"{column}"' for column in columns)
 
 
-async def fetch(connection: Connection, shape: type[T], query: Query, values: Values = ()) -> list[T]:
+async def fetch[T](connection: Connection, shape: type[T], query: Query, values: Values = ()) -> list[T]:
     """The rows as objects of this class."""
     return await _fetch(connection, class_row(shape), query, values)
 
 
-async def first(connection: Connection, shape: type[T], query: Query, values: Values = ()) -> T | None:
+async def first[T](connection: Connection, shape: type[T], query: Query, values: Values = ()) -> T | None:
     return next(iter(await fetch(connection, shape, query, values)), None)
 
 
@@ -71,7 +70,7 @@ async def write(connection: Connection, query: str, values: Values) -> bool:
         return cursor.rowcount > 0
 
 
-async def _fetch(connection: Connection, factory: AsyncRowFactory[T], query: Query, values: Values) -> list[T]:
+async def _fetch[T](connection: Connection, factory: AsyncRowFactory[T], query: Query, values: Values) -> list[T]:
     async with connection.cursor(row_factory=factory) as cursor:
         await cursor.execute(query.encode() if isinstance(query, str) else query, values, binary=True)
         return await cursor.fetchall()

@@ -1,20 +1,18 @@
 """Reads nominations, and finds their texts."""
 
 from collections.abc import Iterable
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from ...ledger.format.entry import Entry
 from ...voting import nomination_tables as n
 from ...voting.drafts.documents import decode_draft
-from ...voting.election.messages import P, read_private
+from ...voting.election.messages import PrivatePart, read_private
 from ...voting.election.nominations import NominationChanged
 from ...voting.nominations import CallText
 from ...voting.state import TABLES, TableRow
 from ..db.private import IS_READABLE, PrivateReader, named_in
 from ..db.rows import Connection, column, select
 from ..roll import replacements
-
-R = TypeVar("R", bound=TableRow)
 
 _CALL = """
 select election, opens_us, closes_us, positions, supporters, written_at, changes, is_on_ballot, is_erased, at
@@ -45,7 +43,7 @@ where election = %(election)b and (author = %(member)b or nominee = %(member)b o
         select from roll where election = texts.election and voter = nominee)))"""
 
 
-def _read(row: type[R], values: Iterable[tuple[Any, ...]]) -> list[R]:
+def _read[R: TableRow](row: type[R], values: Iterable[tuple[Any, ...]]) -> list[R]:
     return [found for columns in values if isinstance(found := TABLES[row.table].read(columns), row)]
 
 
@@ -65,7 +63,7 @@ async def of(connection: Connection, election: bytes) -> list[n.Nomination]:
 class Texts(NamedTuple):
     entries: dict[int, Entry]
 
-    def get(self, index: int, shape: type[P]) -> P:
+    def get[P: PrivatePart](self, index: int, shape: type[P]) -> P:
         """An empty one if there is none, or if it was erased."""
         return (read_private(self.entries[index], shape) if index in self.entries else None) or shape()
 

@@ -84,7 +84,7 @@ async def of(connection: Connection, elections: Sequence[bytes]) -> dict[bytes, 
     return found
 
 
-async def sole_holder(connection: Connection, election: "ElectionRow") -> bytes | None:
+async def sole_holder(connection: Connection, election: ElectionRow) -> bytes | None:
     """The account of the organiser who is its only trustee, if the console can count with her key."""
     query = """select accounts.user_id from invited_trustees as invited
                join trustee_tags using (election, user_id) left join accounts using (tag)

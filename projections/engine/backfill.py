@@ -51,5 +51,5 @@ def _read(entry: Entry) -> tuple[Noted, int, list[Change]] | None:
     try:
         event = e.read_event(entry)
         return (event, entry.index, list(noted(event, entry))) if isinstance(event, Noted) else None
-    except (e.EventError, Violation):
+    except e.EventError, Violation:
         return None

@@ -12,7 +12,7 @@ from ...ledger.format.entry import Entry
 from ...ledger.store.lane import Lane, Statement, array
 from ...ledger.turns import take_turn
 from ...voting.fold import fold
-from ...voting.state import Change, Clear, Key, Place, Put, R, TableRow, merge
+from ...voting.state import Change, Clear, Key, Place, Put, TableRow, merge
 from ...voting.tables import TABLES
 from .row_cache import Clears, RowCache, query, with_joined_clears
 
@@ -30,7 +30,7 @@ class LeaderView(RowCache):
         self._clears: list[tuple[int, Clears]] = []
         self._missed: list[tuple[int, list[Change]]] | None = None
 
-    def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
+    def get[R: TableRow](self, row: type[R], /, *key: bytes | int | str) -> R | None:
         """Takes a short path while nothing is on its way. A large roll call reads 20,000 rows in one decision."""
         if self._unfolded or self._in_flight or self._clears:
             return super().get(row, *key)

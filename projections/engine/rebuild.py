@@ -121,7 +121,7 @@ class Rebuild:
 
     @classmethod
     @asynccontextmanager
-    async def begin(cls, dsn: str, vault: Vault) -> AsyncIterator["Rebuild"]:
+    async def begin(cls, dsn: str, vault: Vault) -> AsyncIterator[Rebuild]:
         """Takes over from any other rebuild of this database. Raises RebuildError, psycopg.Error."""
         async with await AsyncConnection.connect(dsn, autocommit=True, prepare_threshold=None) as connection:
             await take_over(connection, MAINTENANCE_LOCK)
@@ -133,7 +133,7 @@ class Rebuild:
             except DiskFull as error:
                 await drop_schema(connection, REBUILD_SCHEMA, PATIENCE_S)
                 raise RebuildError(DISK_FULL) from error
-            except (LogDamaged, PartLost, RebuildRefused, VaultError):  # The next start must not finish it.
+            except LogDamaged, PartLost, RebuildRefused, VaultError:  # The next start must not finish it.
                 await drop_schema(connection, REBUILD_SCHEMA, PATIENCE_S)
                 raise
             except CORRUPTION as error:

@@ -6,7 +6,7 @@ from functools import lru_cache
 from itertools import groupby, islice
 from typing import Any, cast
 
-from ...voting.state import Change, Clear, Key, Place, Put, R, TableRow, merge
+from ...voting.state import Change, Clear, Key, Place, Put, TableRow, merge
 from ...voting.tables import TABLES
 from ..db.rows import quoted
 
@@ -42,7 +42,7 @@ class RowCache:
         self._most = most
         self._kept: OrderedDict[Place, TableRow | None] = OrderedDict()
 
-    def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
+    def get[R: TableRow](self, row: type[R], /, *key: bytes | int | str) -> R | None:
         """Raises KeyError if the row was not loaded, which is a bug."""
         return cast("R | None", self._row((row.table, key)))
 

@@ -258,6 +258,6 @@ def _redacted(entry: Entry, redactor: Redactor, shortens: bool) -> bytes:
 def _is_readable(draft: bytes) -> bool:
     try:
         decode_draft(draft)
-    except (ValueError, msgspec.MsgspecError):
+    except ValueError, msgspec.MsgspecError:
         return False
     return True

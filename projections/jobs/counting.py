@@ -10,7 +10,6 @@ from collections import deque
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Iterable, Sequence
 from concurrent.futures import BrokenExecutor, ProcessPoolExecutor
 from multiprocessing import get_context
-from typing import TypeVar
 
 from ...ledger.child import end_with_parent
 from ...voting.counting.conditions import Electorates
@@ -24,7 +23,6 @@ CORES = len(os.sched_getaffinity(0))
 KEPT_PARTS = 200
 NICE = 10
 """A low priority: the ledger's own processes come first."""
-T = TypeVar("T")
 
 
 class CountPool:
@@ -59,12 +57,12 @@ class CountPool:
         [document] = [found async for found in self.each(finish, _one((definition, counts, roll, paper, withdrawn)))]
         return document
 
-    async def run(self, work: Callable[..., T], *arguments: object) -> T:
+    async def run[T](self, work: Callable[..., T], *arguments: object) -> T:
         """The result of one piece of work. Raises BrokenExecutor."""
         [result] = [found async for found in self.each(work, _one(arguments))]
         return result
 
-    async def each(self, work: Callable[..., T], parts: AsyncIterator[tuple[object, ...]]) -> AsyncGenerator[T, None]:
+    async def each[T](self, work: Callable[..., T], parts: AsyncIterator[tuple[object, ...]]) -> AsyncGenerator[T]:
         """The results in the order of the parts. The next parts are worked on meanwhile."""
         loop, pool, waiting = asyncio.get_running_loop(), self._started(), deque[asyncio.Future[T]]()
         self._users += 1
@@ -109,7 +107,7 @@ class CountPool:
             self._pool = None
 
 
-async def _one(part: T) -> AsyncIterator[T]:
+async def _one[T](part: T) -> AsyncIterator[T]:
     yield part
 
 

@@ -13,7 +13,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import Any, Generic, LiteralString, TypeVar
+from typing import Any, LiteralString
 
 import msgspec
 from psycopg import OperationalError
@@ -103,10 +103,7 @@ class DueElection(DueWork, frozen=True, kw_only=True):
     annulled_at: int = 0
 
 
-R = TypeVar("R", bound=DueWork)
-
-
-class Duty(ABC, Generic[R]):
+class Duty[R: DueWork](ABC):
     """One kind of work. It has its own loop and database connection, so other kinds do not delay it."""
 
     name = ""

@@ -90,7 +90,7 @@ class Mailing:
             async with asyncio.timeout(STOP_S):
                 await self._idle.wait()
                 await self._report_news()
-        except (TimeoutError, Unavailable):
+        except TimeoutError, Unavailable:
             log.warning("mails were interrupted: their results will be shown as unknown")
 
     async def _work(self, connection: Connection) -> None:
@@ -266,7 +266,7 @@ class Mailing:
             await self._languages.forget(command.election, [one.voter for one in told if one.state == "sent"])
         states = Counter(outcome.state for outcome in outcomes)
         level = logging.DEBUG if command.kind == ISSUED and states.keys() == {"sent"} else logging.INFO
-        log.log(level, "mail to the roll", extra={"kind": command.kind, "outcomes": dict(states)})
+        log.log(level, "mail to the roll", extra={"kind": command.kind, "outcomes": {**states}})
         return c.ReportMail(command.command, command.election, command.kind, True, told)
 
     async def _give_up(self, connection: Connection, before_us: int) -> None:

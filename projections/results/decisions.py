@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar, cast
+from typing import cast
 
 import msgspec
 
@@ -40,9 +40,6 @@ from ..meetings import meetings
 from ..roll.rolls import version as roll_version
 from .plain_ballots import answers_of
 from .published_tally import published_tally
-
-T = TypeVar("T")
-R = TypeVar("R", t.Ruling, t.Withdrawal)
 
 MOST_STAR_BALLOTS = 10_000
 """STAR's order past the last seat takes the ballots. More than these are read only when a seat depends on it."""
@@ -285,7 +282,7 @@ async def _chain_of(connection: Connection, row: ElectionRow) -> list[CountedRou
     return next(rounds for rounds in chains if any(own.election == b64(row.election) for own in rounds))
 
 
-async def computed(
+async def computed[T](
     connection: Connection, rounds: Sequence[CountedRound], work: Callable[[Sequence[CountedRound]], T]
 ) -> T:
     """Most decisions follow from the counts alone, so the ballots are read only if `work` asks for them."""
@@ -347,7 +344,7 @@ async def _whole_row(connection: Connection, election: bytes) -> ElectionRow:
     return row
 
 
-async def _rows(connection: Connection, kind: type[R], election: bytes) -> list[R]:
+async def _rows[R: (t.Ruling, t.Withdrawal)](connection: Connection, kind: type[R], election: bytes) -> list[R]:
     table = t.TABLES[kind.table]
     query = f"select {quoted(table.columns)}, at from {table.name} where election = %b"
     return [cast(R, table.read(row)) for row in await select(connection, query, (election,))]

@@ -29,8 +29,8 @@ _reading = WeakValueDictionary[bytes, asyncio.Lock]()
 async def online_ballots(connection: Connection, row: ElectionRow) -> Iterable[OpenedBallot | None]:
     """None stands for an invalid one. Go through them once, in a thread."""
     scheme = decode_definition(row.definition or b"").scheme
-    ballots: Iterable[OpenedBallot | None]
-    ballots = await import_from_scheme(scheme, "projections.plain_ballots").read(connection, row)
+    reader = import_from_scheme(scheme, "projections.plain_ballots")
+    ballots: Iterable[OpenedBallot | None] = await reader.read(connection, row)
     return ballots
 
 

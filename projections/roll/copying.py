@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import AsyncIterator, Awaitable, Callable
 from types import SimpleNamespace
+from typing import Any
 
 from msgspec import msgpack
 from msgspec.structs import asdict
@@ -45,7 +46,7 @@ async def voters_after(connection: Connection, private: PrivateReader, election:
     voters = []
     for row in rows:
         listed = hidden.get((row.address_at, row.voter)) or ListedAddress(row.voter, b"", "", b"")
-        known = vars(row) | asdict(listed) | {"weight": joined(row.weight, row.decimals)}
+        known: dict[str, Any] = vars(row) | asdict(listed) | {"weight": joined(row.weight, row.decimals)}
         if row.left_weight:
             known |= {"weight": joined(row.left_weight, row.left_decimals), "group": row.left_group}
         elif row.listed_weight:

@@ -107,7 +107,7 @@ class RollRecord(NamedTuple):
     keys: tuple[str, ...]  # Two records without a common one are neither the same nor alike.
 
     @classmethod
-    def of(cls, voter: bytes, details: ListedAddress | NewVoter) -> "RollRecord":
+    def of(cls, voter: bytes, details: ListedAddress | NewVoter) -> RollRecord:
         number, name, email = folded(details.number), folded(details.name), details.address
         key = email or (name and f"name {name_key(name)}")
         keys = (key, f"number {unpadded(number)}") if number else (key,)

@@ -155,7 +155,7 @@ def read_header(header: bytes) -> Entry | None:
         index, term, time_us, kind, _hash, digest, prev_hash = parse_frame("entry", header, 7)
         place = read_u64(index), read_u64(term), read_u64(time_us)
         return entry_of(place, kind.decode(), prev_hash, digest, header)
-    except (FrameError, UnicodeDecodeError):
+    except FrameError, UnicodeDecodeError:
         return None
 
 

@@ -145,5 +145,5 @@ def _summary(made: bytes) -> str:
         ballots, results = value["ballots"], value["questions"]
         winners = "; ".join(str(result["winners"]) for result in results)
         return f"{ballots['valid']} valid, {ballots['invalid']} invalid, winners {winners}"
-    except (document.DocumentError, KeyError, TypeError):
+    except document.DocumentError, KeyError, TypeError:
         return "no count document"

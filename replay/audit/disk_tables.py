@@ -10,7 +10,7 @@ from typing import cast
 
 import msgspec
 
-from ...voting.state import TABLES, Change, Clear, Key, R, Table, TableRow, merge
+from ...voting.state import TABLES, Change, Clear, Key, Table, TableRow, merge
 
 MEMORY_ROWS = 1 << 15
 """Of each table."""
@@ -31,10 +31,10 @@ class DiskTables:
         self._database.execute("pragma journal_mode = off")
         self._database.execute("create table rows (name, key, row, primary key (name, key)) without rowid")
 
-    def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
+    def get[R: TableRow](self, row: type[R], /, *key: bytes | int | str) -> R | None:
         return self._newest[row.table].get(key) or self._load(row.table, key)  # type: ignore[return-value]
 
-    def under(self, row: type[R], first: bytes) -> Iterator[R]:
+    def under[R: TableRow](self, row: type[R], first: bytes) -> Iterator[R]:
         """All rows whose key begins with `first`, one at a time."""
         self._store(row.table)
         others = len(TABLES[row.table].key) - 1

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
-from typing import Any, ClassVar, Literal, NamedTuple, TypeVar
+from typing import Any, ClassVar, Literal, NamedTuple
 
 from ...ledger.format.entry import Entry
 from ...ledger.format.members import Membership
@@ -175,11 +175,10 @@ class AuditState:
             self.find("KeyReused", index, f"the key of {owner} is that of {known}")
 
 
-_Handler = TypeVar("_Handler", bound=Callable[[AuditState, Any, Entry], None])
 HANDLERS: dict[type[Event], Callable[[AuditState, Any, Entry], None]] = {}
 
 
-def checks(handler: _Handler) -> _Handler:
+def checks[Handler: Callable[[AuditState, Any, Entry], None]](handler: Handler) -> Handler:
     """Registers what only an audit checks of an event that keeps the rules. It sees the tables before the event."""
     for kind in kinds_of(handler, "event"):
         assert kind not in HANDLERS, f"{kind.__name__} has a check already"

@@ -95,7 +95,7 @@ def _newest_size(node: str) -> int:
     """How many entries the export of `node` has now. 0 if it does not say."""
     try:
         return read_note(read_checkpoint(node)).size
-    except (CheckpointError, SourceError):
+    except CheckpointError, SourceError:
         return 0
 
 
@@ -154,7 +154,7 @@ def _taken_up(part: BinaryIO) -> Downloaded:
                 break
             progress.take(record)
             place = part.tell()
-    except (ExportError, SourceError):
+    except ExportError, SourceError:
         pass
     part.truncate(place)
     part.seek(place)

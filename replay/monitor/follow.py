@@ -197,7 +197,7 @@ class Monitor:
         except PagesDiffer as error:
             shown.pages_s = shown.pages_s or self._clock()
             return str(error)
-        except (NoAnswer, Refused):
+        except NoAnswer, Refused:
             return ""
         shown.pages_s = 0.0
         return ""

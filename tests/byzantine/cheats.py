@@ -8,7 +8,7 @@ are appended by the dishonest node while it leads: each changes nothing on any n
 import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
@@ -22,7 +22,6 @@ from ballot.voting import commands as c
 from ballot.voting import events as e
 from tests.world.keys import long_key, offered
 
-E = TypeVar("E", bound=e.Event)
 NEW = b"n" * 16
 """Names what the cheat itself brings in."""
 
@@ -42,7 +41,7 @@ class Target:
     own: RSAPrivateKey
     foreign: RSAPrivateKey
 
-    def last(self, kind: type[E], election: bytes | None = None) -> E:
+    def last[E: e.Event](self, kind: type[E], election: bytes | None = None) -> E:
         """The newest event of this kind, or of this election."""
         said = (e.read_event(entry) for entry in reversed(self.entries) if entry.kind == kind.__name__)
         return next(one for one in said if isinstance(one, kind) and election in (None, getattr(one, "election", None)))

@@ -55,7 +55,7 @@ def own_keys() -> list[Any]:
 
 async def steps(
     connection: AsyncConnection[Any], parts: PrivateParts, election: publishing.ToPublish
-) -> AsyncGenerator[c.Command, None]:
+) -> AsyncGenerator[c.Command]:
     async for command in honest(connection, parts, election):
         if isinstance(command, c.PublishBallots) and len(command.ballots) > REPLACED:
             opening = (await parts._table.read(election.opened_at, election.opened_at))[0]

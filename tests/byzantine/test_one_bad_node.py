@@ -270,7 +270,7 @@ async def test_a_leader_that_keeps_a_ballot_to_itself_is_not_followed(town: Town
     async def is_recorded() -> bool:
         try:
             return bool(await voter.accept(election, (await voter.cast(election, 1)).json()))
-        except (NoAnswer, Refused):
+        except NoAnswer, Refused:
             return False
 
     await until(is_recorded)

@@ -73,7 +73,7 @@ def test_no_other_value_in_the_same_form_raises_anything_but_the_named_refusal(t
             value = change_value(value, choose)
         try:
             bad = shape.join(value)
-        except (ValueError, TypeError, OverflowError, AttributeError):
+        except ValueError, TypeError, OverflowError, AttributeError:
             return  # Nobody can write such a value.
         target.take(bad)
 

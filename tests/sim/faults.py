@@ -183,7 +183,7 @@ class Faults:
             return
         try:
             (ticket,) = leader.core.propose([conf_draft(kind, conf)])
-        except (NotLeader, Overloaded, ConfRefused):
+        except NotLeader, Overloaded, ConfRefused:
             self.world.count["configurations refused"] += 1
             return
         self.world.tell(f"{leader.id} proposes {conf} at {ticket.index}/{ticket.term}")

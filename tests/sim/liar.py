@@ -88,7 +88,7 @@ class Liar:
         name = self._pick(ENTRIES)
         try:
             (ticket,) = bad.core.propose([draft(name)])
-        except (NotLeader, Overloaded):
+        except NotLeader, Overloaded:
             return
         self.world.history.void[ticket.term, ticket.index] = ENTRIES[name][0]
         self.world.moved(bad)

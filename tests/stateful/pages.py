@@ -77,7 +77,7 @@ class OpenPage:
         self.address = address
         await self.settled()
 
-    async def open_beside(self, name: str, login: dict) -> "OpenPage":
+    async def open_beside(self, name: str, login: dict) -> OpenPage:
         """A second tab on the same device. It needs a login of its own, because these tabs cannot share a renewal."""
         second = OpenPage(self.browser, name)
         await self.browser.ask("openBeside", name, self.name, login)

@@ -39,7 +39,7 @@ class Effort:
         self.screens, self.taps, self.words = len(texts), 1 + taps, sum(map(words_in, texts))
 
     @classmethod
-    async def of(cls, mail: EmailMessage, page: Page) -> "Effort":
+    async def of(cls, mail: EmailMessage, page: Page) -> Effort:
         return cls(mail, **await page.evaluate("effort"))
 
     def __str__(self) -> str:

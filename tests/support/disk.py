@@ -5,16 +5,14 @@ does is in tests/scenarios/store-*.txt.
 """
 
 from collections.abc import Sequence
-from typing import Generic, TypeVar, cast
+from typing import cast
 
 from ballot.ledger.raft.log import Durable
 from ballot.ledger.raft.messages import Conf, HardState, Record, Write
 from tests.support.invariants import require
 
-R = TypeVar("R", bound=Record)
 
-
-class Disk(Generic[R]):
+class Disk[R: Record]:
     """`synced` is what a power cut leaves of `hard`: a commit index written alone is not synced."""
 
     __slots__ = ("entries", "hard", "synced")

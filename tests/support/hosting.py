@@ -167,7 +167,7 @@ class Outside:
         ours = {"SSL_CERT_FILE": self.trusted, "TMPDIR": self.folder, "RCLONE_CONFIG": self.folder / "rclone.conf"}
         return {"PATH": os.environ["PATH"]} | {name: str(path) for name, path in ours.items()} | self._shortcuts
 
-    def machine(self, name: str) -> "Machine":
+    def machine(self, name: str) -> Machine:
         machine = Machine(self, self.folder / name)
         self._ending.callback(machine.stop)
         return machine

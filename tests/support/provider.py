@@ -11,7 +11,6 @@ import subprocess
 import urllib.request
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from importlib.resources import files
 from pathlib import Path
 from time import monotonic, sleep
 from typing import Any

@@ -96,7 +96,7 @@ class Relay:
                         return
                     self._left -= 1
                 server.write(message)
-        except (asyncio.IncompleteReadError, ConnectionError):
+        except asyncio.IncompleteReadError, ConnectionError:
             server.close()
 
     async def _answer(self, server: StreamReader, client: StreamWriter) -> None:
@@ -108,7 +108,7 @@ class Relay:
                     return
                 if self._left != 0 or self._torn:
                     client.write(message)
-        except (asyncio.IncompleteReadError, ConnectionError):
+        except asyncio.IncompleteReadError, ConnectionError:
             client.close()
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
@@ -31,8 +31,6 @@ OCTETS, JSON, TEXT = (
     {"Content-Type": media} for media in ("application/octet-stream", "application/json", "text/plain")
 )
 BODY = frame("ballot", cast_frame(bytes(32), bytes(256), bytes(32), bytes(384), b""), bytes(256))
-
-T = TypeVar("T")
 
 
 class Outbound:

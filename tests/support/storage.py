@@ -12,7 +12,7 @@ from collections.abc import Coroutine, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import Any, ClassVar, NoReturn, TypeVar, cast
+from typing import Any, ClassVar, NoReturn, cast
 from unittest.mock import AsyncMock, Mock, patch
 
 import msgspec
@@ -36,7 +36,6 @@ from tests.support.waiting import PATIENCE_S
 from tests.world.keys import key, node_key
 from tests.world.log import follow, genesis, members
 
-T = TypeVar("T")
 GENESIS = genesis()
 # What PostgreSQL says when an operator ends a session: no more than that the connection is gone.
 ADMIN_SHUTDOWN = "57P01"
@@ -147,7 +146,7 @@ class Storage(Script):
     def explain(self, error: Exception) -> str:
         return describe(error).replace(f"{self._folder}/", "")
 
-    def _do(self, work: Coroutine[Any, Any, T]) -> T:
+    def _do[T](self, work: Coroutine[Any, Any, T]) -> T:
         return self._runner.run(work)
 
     # -- processes

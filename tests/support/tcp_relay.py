@@ -19,7 +19,7 @@ KEEP_NOTHING = ctypes.create_string_buffer(struct.pack("HBBI", 0x06, 0, 0, 0))
 class _End(asyncio.Protocol):
     """One of the two sockets of a relayed connection."""
 
-    def __init__(self, other: "_End | None" = None) -> None:
+    def __init__(self, other: _End | None = None) -> None:
         self.other = other
         self.early = bytearray()  # What came before the other socket was connected.
 

@@ -7,7 +7,7 @@ import json
 import os
 import ssl
 import warnings
-from collections.abc import Awaitable, Coroutine, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Iterator, Mapping, Sequence
 from contextlib import AsyncExitStack, closing
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -17,7 +17,7 @@ from functools import cache, partial
 from operator import itemgetter
 from pathlib import Path
 from time import monotonic
-from typing import Any, TypeVar
+from typing import Any
 
 import aiohttp
 
@@ -49,8 +49,6 @@ from tests.support.postgres import prepare_databases
 from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S, until
 from tests.world.keys import quick_ballot_key
-
-T = TypeVar("T")
 
 RENEWED_S = 300
 """So often the organiser logs in anew: all tests together may take longer than a login lasts."""
@@ -105,11 +103,16 @@ class Told:
 
 
 class Town:
-    def __init__(self, cluster: Cluster, tls: ssl.SSLContext | None = None) -> None:
+    def __init__(
+        self,
+        cluster: Cluster,
+        tls: ssl.SSLContext | None = None,
+        loop_factory: Callable[[], asyncio.AbstractEventLoop] | None = None,
+    ) -> None:
         self.cluster, self.tls = cluster, tls
         # Above the numbers in any list that a test makes up, so that a new address is on no other test's roll.
         self.numbers = itertools.count(10_001)
-        self._runner = asyncio.Runner()
+        self._runner = asyncio.Runner(loop_factory=loop_factory)
         self._opened = AsyncExitStack()
         self._renewed_at = 0.0
         self.is_shared = False
@@ -119,10 +122,10 @@ class Town:
         self.organiser: Organiser
         self.organiser_account: Account
 
-    def run(self, work: Coroutine[Any, Any, T]) -> T:
+    def run[T](self, work: Coroutine[Any, Any, T]) -> T:
         return self._runner.run(self._with_organiser(work))
 
-    async def _with_organiser(self, work: Coroutine[Any, Any, T]) -> T:
+    async def _with_organiser[T](self, work: Coroutine[Any, Any, T]) -> T:
         if self._renewed_at and monotonic() > self._renewed_at + RENEWED_S:
             # Not a refresh: a test may have taken Redis away, and all sessions with it.
             await self.organiser_account.login()

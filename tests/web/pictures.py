@@ -174,8 +174,8 @@ async def take_meeting(stage: Stage, page: Page) -> None:
         await phones[0].wait_for_selector("#question-0")
         await phones[0].mouse.move(0, 0)
         await phones[0].screenshot(path=FOLDER / "meeting.png", scale="css")
-        for count, (phone, answer) in enumerate(zip(phones, ANSWERS.values(), strict=True), 1):
-            await vote(phone, answer)
+        for count, (phone, choice) in enumerate(zip(phones, ANSWERS.values(), strict=True), 1):
+            await vote(phone, choice)
             await phone.wait_for_selector(RECORDED)
             await says(page, f"Voted: {count} of {len(phones)}")
             if count == 3:

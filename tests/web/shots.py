@@ -11,7 +11,6 @@ from typing import Any
 
 from playwright.async_api import Browser, BrowserContext, Error, Page, async_playwright, expect
 
-from ballot.local.programs import package_site
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
 from tests.web.actions.recording import recording
@@ -106,7 +105,7 @@ async def _summary(page: Page) -> str:
     try:
         async with asyncio.timeout(10):
             return " | ".join(await page.locator("h1, [role=alert], .error, .notice.warn").all_inner_texts())[:300]
-    except (Error, TimeoutError):
+    except Error, TimeoutError:
         return "nothing that can be read"
 
 

@@ -7,7 +7,6 @@ import shutil
 import signal
 from asyncio.subprocess import PIPE
 from contextlib import suppress
-from importlib.resources import files
 
 import pytest
 

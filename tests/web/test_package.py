@@ -36,7 +36,12 @@ def built(tmp_path_factory):
     subprocess.run([sys.executable, ROOT / "packages/client/pack.py", app], check=True)
     (app / "package.json").write_text('{"private": true, "type": "module"}')
     [tarball] = app.glob("*.tgz")
-    assert subprocess.call(["npm", "install", "--offline", "--no-audit", "--cache", str(app / "cache"), str(tarball)], cwd=app) == 0
+    assert (
+        subprocess.call(
+            ["npm", "install", "--offline", "--no-audit", "--cache", str(app / "cache"), str(tarball)], cwd=app
+        )
+        == 0
+    )
     assert subprocess.call(["node", str(TOOLS / "tsc")], cwd=app) == 0
     assert subprocess.call(["node", str(TOOLS / "vite"), "build", "--logLevel", "warn"], cwd=app) == 0
     return app / "dist"

@@ -24,7 +24,7 @@ from ballot.replay.export.records import CheckpointRecord, EndRecord, EntryRecor
 from ballot.voting import commands as c
 from ballot.voting.decide import decide, reads
 from ballot.voting.fold import fold
-from ballot.voting.state import Key, MemoryTables, Place, R, Scope
+from ballot.voting.state import Key, MemoryTables, Place, Scope, TableRow
 from ballot.voting.tables import TABLES
 from tests.world.keys import key, modulus, node_key, trustee_key
 
@@ -139,7 +139,7 @@ class OnlyWhatWasRead:
     def __init__(self, state: State, places: Collection[Place]) -> None:
         self._state, self._places = state, set(places)
 
-    def get(self, row: type[R], /, *key: Any) -> R | None:
+    def get[R: TableRow](self, row: type[R], /, *key: Any) -> R | None:
         if row.place(*key) not in self._places:
             raise KeyError(f"{row.table} {key!r} was not to be read")
         return self._state.get(row, *key)

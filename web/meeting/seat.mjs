@@ -314,7 +314,8 @@ export class Seat extends Work {
     const { scheme, repeats, motion } = /** @type {Required<Vote>} */ (this.held.get(id));
     await this.try(async () => {
       const results = await api.get(`/api/elections/${id}/results`);
-      const { questions: counts, ballots } = results.tally ?? {};
+      const counts = /** @type {Vote["counts"]} */ (results.tally?.questions);
+      const ballots = results.tally?.ballots;
       this.held.set(id, { ...results, id, scheme, repeats, motion, counts, ballots });
     });
   }

@@ -46,7 +46,7 @@ export function follow(meeting, onEvent, onLink = () => {}, isMember = false) {
   };
 
   (async () => {
-    for (let turn = 0; !ended.signal.aborted; ) {
+    for (let turn = 0; !ended.signal.aborted;) {
       [stream, heardAt] = [new AbortController(), Date.now()];
       try {
         await listen(api.nodes[turn % api.nodes.length], path, stream.signal, hear);

@@ -38,12 +38,12 @@ class Phrase(msgspec.Struct, frozen=True, tag="phrase"):
 
     key: Annotated[str, doc("The message's name in the catalogues.")]
     values: Annotated[
-        "dict[str, Value]", doc("By placeholder. A string was written by a user, and must not be translated.")
+        dict[str, Value], doc("By placeholder. A string was written by a user, and must not be translated.")
     ] = {}
 
 
 class Enumeration(msgspec.Struct, frozen=True, tag="list"):
-    items: Annotated["list[Value]", doc("The values that are listed.")]
+    items: Annotated[list[Value], doc("The values that are listed.")]
     separator: Annotated[str, doc('Without one, the items are joined as in "Ada, Bo and Cy".')] = ""
 
 

@@ -114,7 +114,7 @@ class BallotSources:
     def lineage(self) -> Lineage:
         return Lineage(self.drafts)
 
-    def with_drafts(self, drafts: Mapping[bytes, ElectionDraft]) -> "BallotSources":
+    def with_drafts(self, drafts: Mapping[bytes, ElectionDraft]) -> BallotSources:
         changed = {election: self.drafts[election]._replace(draft=draft) for election, draft in drafts.items()}
         return dataclasses.replace(self, drafts={**self.drafts, **changed})
 

@@ -5,7 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import msgspec
 from msgspec import UNSET
@@ -164,8 +164,9 @@ def question_of(contest: DraftContest) -> Question:
     for rule in rules.keys() & NUMBERED_RULES:
         rules[rule] = list(names).index(str(contest.rules[rule]))
     method = contest.method or ("stv" if contest.seats > 1 else "irv")
+    fields: dict[str, Any] = {name: getattr(contest, name) for name in SHARED_FIELDS} | {"method": method}
     return Question(
-        **{name: getattr(contest, name) for name in SHARED_FIELDS} | {"method": method},
+        **fields,
         options=[candidate.name for candidate in listed],
         max_choices=contest.max_choices or most_choices(method, max(len(listed), contest.write_ins)),
         rules=rules,

@@ -104,7 +104,7 @@ class Name(NamedTuple):
     def of(cls, text: str) -> Self:
         return cls(same_key(text), frozenset(_words(text) or [same_key(text)]))
 
-    def is_variant_of(self, other: "Name") -> bool:
+    def is_variant_of(self, other: Name) -> bool:
         """Tells whether one only adds words to the other, or differs in a letter or two.
 
         >>> [Name.of("Prof. Jo Müller").is_variant_of(Name.of(text)) for text in ("Jo Muller", "Al Müller")]

@@ -14,7 +14,7 @@ more, also about old elections. `web/lib/counting/outcome.mjs` does the same for
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from itertools import pairwise
-from typing import Annotated, Any, Literal, TypeVar
+from typing import Annotated, Any, Literal
 
 import msgspec
 from msgspec.structs import replace
@@ -42,7 +42,6 @@ Unit = Literal["votes", "points", "options_beaten"]
 
 
 Votes = int | float
-Part = TypeVar("Part", bound=msgspec.Struct)
 Fate = Literal["elected", "out", ""]
 
 
@@ -255,7 +254,7 @@ def _head_count(result: Result) -> HeadCount:
 def _with_point(outcome: QuestionOutcome, decimals: int) -> QuestionOutcome:
     """The tally counts weights without their point."""
 
-    def moved(part: Part, *fields: str) -> Part:
+    def moved[Part: msgspec.Struct](part: Part, *fields: str) -> Part:
         return replace(part, **{name: with_point(getattr(part, name), decimals) for name in fields})
 
     rounds = [

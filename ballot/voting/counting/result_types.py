@@ -100,7 +100,7 @@ class Result(TypedDict):
     quorum: NotRequired[QuorumCount]
     abstentions: NotRequired[AbstentionCount]
     turnout: NotRequired[GroupTurnout]
-    heads: NotRequired["Result"]
+    heads: NotRequired[Result]
     withdrawn: NotRequired[WithdrawnVotes]
     write_ins: NotRequired[WriteIns]
     pairwise: NotRequired[Annotated[list[list[int]], doc("In `schulze`, `[a][b]` is the votes that rank a above b.")]]

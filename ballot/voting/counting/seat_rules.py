@@ -14,7 +14,7 @@ None of them changes the count (docs/reference/counting-seats.md).
 
 from collections.abc import Sequence
 from itertools import permutations
-from typing import Annotated, Any, Literal, TypeVar
+from typing import Annotated, Any, Literal
 
 import msgspec
 from msgspec.structs import replace
@@ -23,8 +23,6 @@ from ..definitions.question import DefinitionError, Question, Rules, rule_error
 from ..descriptions import doc
 from .conditions import MAJORITY_RULES, check_conditions
 from .traits import traits_of
-
-T = TypeVar("T")
 
 SEAT_RULES = ("limits", "replacement", "terms", "seat_names", "further_rounds", "reserves", "things")
 SEAT_LABELS = ("terms", "seat_names")
@@ -78,7 +76,7 @@ class FurtherRound(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
         return {rule: value for rule, value in question.rules.items() if rule not in replaced} | self.majority
 
 
-def read_rule(question: Question, rule: str, kind: type[T], default: T) -> T:
+def read_rule[T](question: Question, rule: str, kind: type[T], default: T) -> T:
     """The value of a rule as this type. Raises DefinitionError, which names the place that is wrong."""
     try:
         return msgspec.convert(question.rules[rule], kind) if rule in question.rules else default

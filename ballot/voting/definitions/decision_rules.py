@@ -85,7 +85,7 @@ def _objects(rule: object) -> list[dict[str, Any]]:
 def _read(document: bytes) -> _Document:
     try:
         return msgspec.json.decode(document, type=_Document)
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+    except msgspec.DecodeError, UnicodeDecodeError, RecursionError:
         return _Document()
 
 

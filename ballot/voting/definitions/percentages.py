@@ -2,20 +2,17 @@
 
 import re
 from fractions import Fraction
-from typing import TypeVar
 
 from msgspec.structs import replace
 
 from .question import DefinitionError, Question
-
-T = TypeVar("T")
 
 _PERCENTAGE = re.compile(r"\s*(>=|>|)\s*([0-9]{1,3}(?:[.,][0-9]{1,9})?)\s*%\s*")
 _MAX_DENOMINATOR = 9999
 SHARE_RULES = ("quorum", "needs", "abstention_ceiling", "min_yes", "threshold")
 
 
-def as_fraction(value: T) -> T | str:
+def as_fraction[T](value: T) -> T | str:
     """A percentage as the same share in a fraction; any other value as it is. Raises DefinitionError.
 
     >>> as_fraction("25%"), as_fraction("> 50 %"), as_fraction("12,5%"), as_fraction("2/3"), as_fraction(25)

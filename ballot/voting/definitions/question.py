@@ -24,7 +24,7 @@ class DefinitionError(ValueError):
         super().__init__(*args)
         self.grounds = grounds
 
-    def within(self, place: str, field: str) -> "DefinitionError":
+    def within(self, place: str, field: str) -> DefinitionError:
         """The same error as seen from the whole, in which the checked part is called `place` and is at `field`."""
         grounds = self.grounds | {"field": field + self.grounds.get("field", "")}
         return DefinitionError(f"{place}: {self}" if place else str(self), **grounds)

@@ -39,5 +39,5 @@ def vacancies_in(draft: bytes | None) -> list[Vacancy]:
     """Those that an opened draft states. No rule has checked them, so a malformed list states none."""
     try:
         return msgspec.json.decode(draft, type=_Draft).vacancies if draft and b'"vacancies":' in draft else []
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+    except msgspec.DecodeError, UnicodeDecodeError, RecursionError:
         return []

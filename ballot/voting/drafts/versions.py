@@ -67,7 +67,7 @@ def _has_long_lists(document: bytes) -> bool:
         return False
     try:
         ballot = msgspec.json.decode(document, type=_Ballot)
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+    except msgspec.DecodeError, UnicodeDecodeError, RecursionError:
         return False
     sizes = [
         len(contest.candidates) + bool(contest.write_ins) + len(as_question(contest.rules).list_names)
@@ -83,5 +83,5 @@ def _has_cap_without_members(draft: bytes) -> bool:
     try:
         contests = msgspec.json.decode(draft, type=_Contests).contests
         return any(contest.has_empty_cap for contest in contests if not (contest.nominations or contest.details))
-    except (msgspec.DecodeError, DefinitionError, UnicodeDecodeError, RecursionError):
+    except msgspec.DecodeError, DefinitionError, UnicodeDecodeError, RecursionError:
         return False

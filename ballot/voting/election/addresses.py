@@ -31,7 +31,7 @@ class Tags(NamedTuple):
     number_tag: bytes = b""
 
     @classmethod
-    def of(cls, address_tag: AddressTag, address: str, number: str = "", name: str = "") -> "Tags":
+    def of(cls, address_tag: AddressTag, address: str, number: str = "", name: str = "") -> Tags:
         mailbox = address_tag(address) if address else b""
         if not (number or name):
             return cls(mailbox)

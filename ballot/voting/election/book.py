@@ -17,7 +17,7 @@ from bisect import insort
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache
-from typing import Any, TypeVar, Unpack, get_args
+from typing import Any, Unpack, get_args
 
 from msgspec import UNSET
 
@@ -64,9 +64,6 @@ Decided = Sequence[Happening] | Known
 Changes = Iterable[Change]
 Reads = Callable[[Any], Iterable[Place]]
 
-_Decide = TypeVar("_Decide", bound=Callable[[View, Any, int], Decided])
-_Check = TypeVar("_Check", bound=Callable[[View, Any, int], None])
-_Fold = TypeVar("_Fold", bound=Callable[[Any, Entry], Changes])
 
 DECISIONS: dict[type[Command], Callable[[View, Any, int], Decided]] = {}
 RULES: dict[type[Event], list[Callable[[View, Any, int], None]]] = defaultdict(list)
@@ -161,8 +158,8 @@ def kinds_of(function: Callable[..., object], argument: str) -> tuple[Any, ...]:
     return get_args(annotation) or (annotation,)
 
 
-def decision(*reads: Reads) -> Callable[[_Decide], _Decide]:
-    def register(function: _Decide) -> _Decide:
+def decision[Decide: Callable[[View, Any, int], Decided]](*reads: Reads) -> Callable[[Decide], Decide]:
+    def register(function: Decide) -> Decide:
         [kind] = kinds_of(function, "cmd")
         DECISIONS[kind] = function
         _READS[kind] += reads
@@ -171,15 +168,15 @@ def decision(*reads: Reads) -> Callable[[_Decide], _Decide]:
     return register
 
 
-def rule(*reads: Reads) -> Callable[[_Check], _Check]:
-    def register(function: _Check) -> _Check:
+def rule[Check: Callable[[View, Any, int], None]](*reads: Reads) -> Callable[[Check], Check]:
+    def register(function: Check) -> Check:
         _insert(RULES, function, reads)
         return function
 
     return register
 
 
-def objection(function: _Check) -> _Check:
+def objection[Check: Callable[[View, Any, int], None]](function: Check) -> Check:
     _insert(OBJECTIONS, function)
     return function
 
@@ -189,7 +186,7 @@ def also_reads(kind: type[Command | Event], reads: Reads) -> None:
     _READS[kind].append(reads)
 
 
-def change(function: _Fold) -> _Fold:
+def change[Fold: Callable[[Any, Entry], Changes]](function: Fold) -> Fold:
     _insert(CHANGES, function)
     return function
 

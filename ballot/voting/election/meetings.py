@@ -39,7 +39,7 @@ MOST_VOTES = 500
 """Also those that were dropped."""
 
 
-def meeting_rows(said: "CallMeeting | MeetingCalled") -> list[Place]:
+def meeting_rows(said: CallMeeting | MeetingCalled) -> list[Place]:
     return [t.Meeting.place(said.election)]
 
 

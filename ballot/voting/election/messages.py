@@ -4,7 +4,7 @@ All ids are raw bytes. `election` is the 16-byte id of a draft, `eid` the 32-byt
 """
 
 from enum import StrEnum
-from typing import Annotated, ClassVar, NamedTuple, TypeVar
+from typing import Annotated, ClassVar, NamedTuple
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
@@ -82,7 +82,7 @@ def natural_key(command: Command) -> bytes | None:
     return content_key(command) if command.known_by_content else getattr(command, "command", None)
 
 
-KINDS: dict[str, type["Event"]] = {}
+KINDS: dict[str, type[Event]] = {}
 """Every event that a topic has declared, by the kind of its entries."""
 
 
@@ -128,7 +128,7 @@ class Event(msgspec.Struct, frozen=True, kw_only=True):
     actor: Id | UnsetType = UNSET
 
     @classmethod
-    def covers(cls, event: type["Event"]) -> bool:
+    def covers(cls, event: type[Event]) -> bool:
         """Whether a rule or change that is annotated with this class applies to that event."""
         return event is cls
 
@@ -169,9 +169,6 @@ class PrivatePart(msgspec.Struct, frozen=True):
         return _encoder.encode(self)
 
 
-P = TypeVar("P", bound=PrivatePart)
-
-
 class EventError(ValueError):
     """The payload does not fit its kind. The message says where."""
 
@@ -191,13 +188,13 @@ def read_event(entry: Entry) -> Event:
         raise EventError(f"{entry.kind}: {error}") from error
 
 
-def read_private(entry: Entry, shape: type[P]) -> P | None:
+def read_private[P: PrivatePart](entry: Entry, shape: type[P]) -> P | None:
     """The private part. None if there is none, or if it does not fit its kind."""
     if entry.private is None:
         return None
     try:
         return msgspec.convert(entry.private_fields, shape, builtin_types=(bytes,))
-    except (EntryError, msgspec.ValidationError):
+    except EntryError, msgspec.ValidationError:
         return None
 
 

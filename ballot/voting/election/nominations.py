@@ -125,7 +125,7 @@ class CallForNominations(Command, frozen=True):
 def announces_contests(message: CallForNominations) -> bool:
     try:
         return bool(msgspec.msgpack.decode(message.text, type=CallText).contests)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         return False
 
 

@@ -51,7 +51,7 @@ def claims(entry: Entry) -> list[Claim]:
         return []
     try:
         event = read_event(entry)
-    except (EventError, UnknownKind):
+    except EventError, UnknownKind:
         return []
     match event:
         case VotersAdded() | VotersKept() if listed := read_private(entry, PrivateAddresses):

@@ -226,7 +226,7 @@ class VotersAdded(OrderedEvent, frozen=True, kw_only=True):
         ]
 
     @classmethod
-    def of(cls, command: bytes, election: bytes, added: list[NewVoter]) -> "VotersAdded":
+    def of(cls, command: bytes, election: bytes, added: list[NewVoter]) -> VotersAdded:
         weights = [split(new.weight) for new in added]
         decimals, groups, keys = [one for _, one in weights], [new.group for new in added], [new.key for new in added]
         return cls(

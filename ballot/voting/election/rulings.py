@@ -79,11 +79,11 @@ class DecisionVersion(msgspec.Struct, frozen=True):
     index: Number
 
 
-def _round_rows(cmd: "MakeRuling | TakeRulingBack") -> list[Place]:
+def _round_rows(cmd: MakeRuling | TakeRulingBack) -> list[Place]:
     return [t.Election.place(election) for election in (cmd.version.rounds if cmd.version else ())]
 
 
-def _fixed_rows(message: "MakeRuling | RulingMade") -> list[Place]:
+def _fixed_rows(message: MakeRuling | RulingMade) -> list[Place]:
     return [t.Round.place(message.election)]
 
 
@@ -210,7 +210,7 @@ def made_anew(view: View, row: t.Ruling, *, by: bytes, number: int, order: bytes
     """Records a ruling of an annulled round on the election that `row` names."""
     election = election_of(view, row.election)
     event = _event_for(row.kind, row.question, election)
-    fields = asdict(ruling_of(row)) | {"reason": row.reason, "order": order or UNSET}
+    fields: dict[str, Any] = asdict(ruling_of(row)) | {"reason": row.reason, "order": order or UNSET}
     return happens(event(**fields, election=row.election, eid=election.eid, by=by, number=number))
 
 
@@ -302,7 +302,7 @@ def _possible_ties(election: t.Election, number: int) -> list[set[str]]:
         if traits_of(question.method).is_motion:
             return [set(question.options[: NO + 1])] if result.get("verdict") == "tied" else []
         order = finishing_order(question, result, tuple(range(len(question.candidates))))
-    except (msgspec.DecodeError, LookupError, ValueError, ArithmeticError):  # Only a false count is malformed.
+    except msgspec.DecodeError, LookupError, ValueError, ArithmeticError:  # Only a false count is malformed.
         return []
     names = candidates_of(question)
     leaves_out = election.rulings or "limits" in question.rules or definition.one_office or definition.first_round

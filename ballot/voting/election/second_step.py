@@ -41,11 +41,11 @@ class RecoveryPart(AccountPart, frozen=True):
     recovery_hashes: list[bytes]
 
 
-def _account_row(cmd: "SecondStepCommand") -> list[Place]:
+def _account_row(cmd: SecondStepCommand) -> list[Place]:
     return [t.Account.place(cmd.tag)]
 
 
-def _unchanged_account(view: View, cmd: "SecondStepCommand", *, must_be_on: bool = True) -> t.Account:
+def _unchanged_account(view: View, cmd: SecondStepCommand, *, must_be_on: bool = True) -> t.Account:
     account = view.get(t.Account, cmd.tag)
     if account is None or account.user_id != cmd.user:
         raise Denied("UnknownUser", "there is no such account")

@@ -5,13 +5,10 @@ share the `Topic` in its `problems.py`. `make generate` writes the same declarat
 """
 
 from collections.abc import Callable, Mapping, Set
-from typing import TypeVar
 
 from ..life_cycle import When
 from .book import add_to_book
 from .messages import KINDS, SKIPPABLE, Cause, CorrectionKind, Event, OrderedEvent
-
-E = TypeVar("E", bound=type[Event])
 
 FINDINGS: dict[str, str] = {}
 """The level of each finding that a rule can report."""
@@ -26,7 +23,7 @@ class Topic:
         FINDINGS.update({name: level for level, names in findings.items() for name in names.split()})
         REFUSALS.update(refusals)
 
-    def event(
+    def event[E: type[Event]](
         self,
         cause: Cause,
         when: When | None,

@@ -33,7 +33,7 @@ TOPIC = Topic(
 )
 
 
-def invitation_rows(said: "InviteTrustee | TrusteeInvited") -> list[Place]:
+def invitation_rows(said: InviteTrustee | TrusteeInvited) -> list[Place]:
     return [t.Invitation.place(said.election, said.user)]
 
 

@@ -54,7 +54,7 @@ class UnopposedDeclared(Event, frozen=True, kw_only=True):
     by: bytes
 
 
-def _meeting_rows(message: "DeclareUnopposed | UnopposedDeclared | DropUnopposed") -> list[Place]:
+def _meeting_rows(message: DeclareUnopposed | UnopposedDeclared | DropUnopposed) -> list[Place]:
     return [row.place(message.meeting) for row in (t.Election, t.Meeting, t.OpenVote)]
 
 

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from ...ledger.decision import Known
 from .. import tables as t
 from ..life_cycle import Status
-from ..state import Place, R, View
+from ..state import Place, TableRow, View
 from .addresses import PrivateAddresses
 from .book import (
     Decided,
@@ -149,7 +149,7 @@ class WithElection:
     def __init__(self, view: View, election: t.Election) -> None:
         self._view, self._election = view, election
 
-    def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
+    def get[R: TableRow](self, row: type[R], /, *key: bytes | int | str) -> R | None:
         if row.place(*key) == t.Election.place(self._election.election):
             return cast(R, self._election)
         return self._view.get(row, *key)

@@ -72,10 +72,10 @@ class DraftLinks(msgspec.Struct, frozen=True):
     across_meeting: bool = False
 
     @classmethod
-    def of(cls, draft: bytes) -> "DraftLinks":
+    def of(cls, draft: bytes) -> DraftLinks:
         try:
             return msgspec.json.decode(draft, type=cls)
-        except (msgspec.DecodeError, UnicodeDecodeError):
+        except msgspec.DecodeError, UnicodeDecodeError:
             return cls()
 
     def rules(self) -> FixedRules:
@@ -136,7 +136,7 @@ class Family:
     would_change: bool = False
     departures: Sequence[t.Ruling] = ()
     ruling_orders: Sequence[bytes] = ()
-    earlier_offices: "EarlierOffices | None" = None
+    earlier_offices: EarlierOffices | None = None
     inherited_exclusions: InheritedExclusions | None = None
 
     def places(self) -> list[Place]:

@@ -35,7 +35,7 @@ class OpenedRound:
     link: t.Round
 
     @classmethod
-    def of(cls, view: View, election: bytes) -> "OpenedRound":
+    def of(cls, view: View, election: bytes) -> OpenedRound:
         return cls(election_of(view, election), view.get(t.Round, election) or t.Round(election))
 
     @property

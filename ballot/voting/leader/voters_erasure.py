@@ -10,7 +10,7 @@ from ..election.erasing_voters import VotersErased
 from ..further_rounds.next_round import REPEATED, needs_new_candidates
 from ..further_rounds.standing import ContestStanding
 from ..life_cycle import FINISHED
-from ..state import R, View
+from ..state import TableRow, View
 
 WAIT_DAYS = 14
 """For this time after a count, members may still contest it, and the committee needs the roll to answer."""
@@ -32,7 +32,7 @@ class Related(NamedTuple):
         """The election whose decision says whether a round is due. After a meeting, none is."""
         return next((row.election for row in self.elections if row.tally_at and not row.meeting), None)
 
-    def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
+    def get[R: TableRow](self, row: type[R], /, *key: bytes | int | str) -> R | None:
         """With this, a preview can hold the leader's rules against these rows."""
         return next((found for found in self.elections if (found.election,) == key and isinstance(found, row)), None)
 

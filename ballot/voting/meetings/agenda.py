@@ -58,11 +58,11 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
         """Returns where a sitting is held: where the one before it was, unless it has a place of its own."""
         return max(((number, place) for number, place in self.places if number <= sitting), default=(1, self.place))[1]
 
-    def with_place(self, sitting: int, place: str) -> "Agenda":
+    def with_place(self, sitting: int, place: str) -> Agenda:
         places = dict(self.places) | {sitting: place}
         return replace(self, places=tuple((number, place) for number, place in sorted(places.items()) if place))
 
-    def with_items_of(self, sitting: int, open_items: Set[bytes]) -> "Agenda":
+    def with_items_of(self, sitting: int, open_items: Set[bytes]) -> Agenda:
         """Notes that this sitting has dealt with the items without a vote that are no longer open."""
         items = (
             item if item.is_vote or item.sitting or item.id in open_items else replace(item, sitting=sitting)
@@ -77,17 +77,17 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
         """The item under debate, if this is the vote that was opened last."""
         return self.item(self.debated) if last_vote == self.last_vote else None
 
-    def with_votes(self, votes: Iterable[bytes]) -> "Agenda":
+    def with_votes(self, votes: Iterable[bytes]) -> Agenda:
         """Votes that were added since it was written come last."""
         known = {item.id for item in self.items}
         return replace(self, items=(*self.items, *(AgendaItem(vote, True) for vote in votes if vote not in known)))
 
-    def with_item(self, new: AgendaItem) -> "Agenda":
+    def with_item(self, new: AgendaItem) -> Agenda:
         """In place of the item with the same id, or at the end."""
         items = tuple(new if item.id == new.id else item for item in self.items)
         return replace(self, items=items if self.item(new.id) else (*items, new))
 
-    def with_debate(self, item: bytes, last_vote: bytes) -> "Agenda":
+    def with_debate(self, item: bytes, last_vote: bytes) -> Agenda:
         """Shows this item to the room, or none if it is empty."""
         shown = tuple(dict.fromkeys([*self.shown, self.debated])) if self.debated not in (b"", item) else self.shown
         return replace(self, debated=item, last_vote=last_vote if item else b"", shown=shown)
@@ -102,7 +102,7 @@ class Agenda(PrivatePart, frozen=True, omit_defaults=True):
         business = replace(self, items=tuple(item for item in self.items if item.id not in procedural))
         return {item.id for item in business.items[: business.reached(held)]}
 
-    def with_next(self, named: Sequence[bytes], held: Set[bytes]) -> "Agenda":
+    def with_next(self, named: Sequence[bytes], held: Set[bytes]) -> Agenda:
         """The `named` items come next: after the votes that were `held`, and the items that the meeting has passed.
 
         >>> agenda = Agenda(items=(AgendaItem(b"a"), AgendaItem(b"b", True), AgendaItem(b"c"), AgendaItem(b"d", True)))

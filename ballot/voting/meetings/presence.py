@@ -20,7 +20,7 @@ class Headcount(NamedTuple):
     heads: int
     weight: Weight
 
-    def plus(self, more: "Headcount") -> "Headcount":
+    def plus(self, more: Headcount) -> Headcount:
         return Headcount(self.heads + more.heads, self.weight + more.weight)
 
 

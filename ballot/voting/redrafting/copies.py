@@ -63,7 +63,7 @@ class Original:
     held: ElectionDraft
     sources: BallotSources
     withdrawn: Withdrawn = field(default_factory=dict)
-    first: "Original | None" = None
+    first: Original | None = None
     departed: Sequence[tuple[int, str]] = ()
     earlier: Sequence[EarlierQuestion] = ()
 

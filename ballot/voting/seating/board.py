@@ -55,7 +55,7 @@ class Board:
                     possible.setdefault(name, set()).update(slots)
         return possible
 
-    def filled(self, outcomes: Sequence[WalkOutcome]) -> "Board":
+    def filled(self, outcomes: Sequence[WalkOutcome]) -> Board:
         """A new board, with all that these outcomes agree on."""
         board, first = Board(**{name: copy(value) for name, value in vars(self).items()}), outcomes[0]
         levels, possible = common_tiers([outcome.groups for outcome in outcomes]), self.possible_slots(outcomes)

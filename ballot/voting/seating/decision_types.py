@@ -49,7 +49,7 @@ class Ruling:
     chosen: Sequence[str] = ()
     new_vote: bool = False
 
-    def decides(self, tie: "OpenTie") -> bool:
+    def decides(self, tie: OpenTie) -> bool:
         tied = set(tie.candidates)
         return tie.decidable and set(self.candidates) == tied and set() < set(self.chosen) < tied
 

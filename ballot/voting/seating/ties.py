@@ -22,7 +22,7 @@ class Draw:
     round: int
     tied: Tier
     picked: Hashable
-    courses: "Sequence[tuple[Sequence[Draw], Hashable]]" = ()
+    courses: Sequence[tuple[Sequence[Draw], Hashable]] = ()
 
 
 def split(tiers: Iterable[Tier], rulings: Iterable[TieRuling]) -> list[Tier]:

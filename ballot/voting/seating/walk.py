@@ -4,7 +4,6 @@ from collections.abc import Hashable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import takewhile
-from typing import TypeVar
 
 from ..counting.result_types import Result, VerdictName
 from ..counting.traits import traits_of
@@ -16,8 +15,6 @@ from .finishing_order import VOID
 from .look_ahead import LookAhead, SeatLimits
 from .runoff import runoff_field
 from .ties import Draw, Tier, decisive_draw, leading, members, split
-
-T = TypeVar("T")
 
 MOST_WAYS = 1000
 """The bound on the outcomes of one filling, and on the subsets of one tier that are tried."""
@@ -166,7 +163,7 @@ def until_first_tie(vacancy: WalkStart) -> WalkOutcome:
     return _Walk(vacancy, None).outcome
 
 
-def _walks(vacancy: WalkStart) -> Iterator["_Walk"]:
+def _walks(vacancy: WalkStart) -> Iterator[_Walk]:
     """Like an odometer: each walk repeats the one before, up to the last choice that has another option."""
     choices: list[int] = []
     while True:
@@ -209,7 +206,7 @@ class _Walk:
     def _board(self) -> list[str]:
         return [*self._vacancy.holders, *self.outcome.seated]
 
-    def _choose(self, options: Sequence[T]) -> T:
+    def _choose[T](self, options: Sequence[T]) -> T:
         at = len(self.choices)
         choice = self._given[at] if self._given and at < len(self._given) else 0
         self.choices.append((choice, len(options)))

@@ -81,7 +81,7 @@ class Organisation(AccountRoutes):
         self._sites = list(dict.fromkeys(f"{url.scheme}://{url.netloc.lower()}" for url in map(urlsplit, urls)))
         self._gate = Gate(AT_ONCE)
 
-    def _openid(self) -> "OpenId":
+    def _openid(self) -> OpenId:
         if self._known is None:
             raise Refused("NoProvider", "this server has no provider: sign in with a mailed code")
         return self._known
@@ -137,7 +137,7 @@ class Organisation(AccountRoutes):
         issuer = self._openid().provider.issuer
         try:
             ticket = msgspec.msgpack.decode(self._vault.open(body.ticket, _TICKET), type=_Ticket)
-        except (VaultError, ValueError):
+        except VaultError, ValueError:
             raise expired() from None
         if ticket.ends < time() or not hmac.compare_digest(body.state.encode(), ticket.attempt.state.encode()):
             raise expired()
@@ -162,7 +162,7 @@ class Organisation(AccountRoutes):
         return address
 
 
-def _client_of(provider: OpenIdProvider) -> "OpenId":
+def _client_of(provider: OpenIdProvider) -> OpenId:
     """Its libraries take a fifth of a worker's start, so a server without a provider does not load them."""
     from ...signin.openid import OpenId
 

@@ -41,6 +41,6 @@ async def scan_and_reindex(target: ScrubTarget) -> ScrubOutcome:
                 await recreate_index(target.dsn, IndexDamaged(index, outcome.damaged_indexes[index]))
         except StorageDamaged as damage:
             return outcome if outcome.damage else outcome_of([damage])
-        except (TimeoutError, psycopg.Error):
+        except TimeoutError, psycopg.Error:
             return outcome
         target = replace(target, recreated=[*target.recreated, *indexes])

@@ -81,5 +81,5 @@ class LogWalk:
             return entry
         try:
             return self._vault.open_private(entry, sealed)
-        except (VaultError, EntryError):
+        except VaultError, EntryError:
             return entry

@@ -179,7 +179,7 @@ def test_fields_with_the_same_pattern_keep_their_own_words(body: object, expecte
 
 class Choices(msgspec.Struct):
     way: Annotated[Literal["code", "mail"], doc("How voters sign in.")] | None = None
-    others: list["Choices"] = []
+    others: list[Choices] = []
 
 
 @pytest.mark.parametrize(
@@ -199,7 +199,7 @@ def test_so_is_a_wrong_choice_in_a_query():
 
 class Plan(Input, frozen=True):
     opens_at: str = ""
-    steps: list["Plan"] | None = None
+    steps: list[Plan] | None = None
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import asyncio
 import random
 from collections.abc import Callable, Sequence
 from contextlib import AbstractAsyncContextManager
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import pytest
 
@@ -24,7 +24,6 @@ from ballot.ledger.store.lane import Statement
 from tests.support.waiting import beside, until
 from tests.world.log import START_US, follow, genesis, members
 
-T = TypeVar("T")
 NOW_US = START_US + 1_000_000
 
 

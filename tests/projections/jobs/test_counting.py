@@ -10,7 +10,7 @@ from concurrent.futures import BrokenExecutor, ProcessPoolExecutor
 from hashlib import sha256
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import pytest
 from msgspec.structs import replace
@@ -33,8 +33,6 @@ from tests.support.waiting import PATIENCE_S, until
 from tests.world.election import ElectionLog, election_log, open_board
 from tests.world.keys import key
 
-T = TypeVar("T")
-
 
 @pytest.fixture(scope="module")
 def log() -> ElectionLog:
@@ -47,7 +45,7 @@ def primes() -> Primes:
     return {1: (p, q)}
 
 
-async def parts(*given: T) -> AsyncIterator[T]:
+async def parts[T](*given: T) -> AsyncIterator[T]:
     for part in given:
         yield part
 
@@ -175,7 +173,7 @@ class Counting(BlindTallying):
         yield [bytes([number]) for number in range(min(3, self._total))]
         yield [bytes([number]) for number in range(3, self._total)]
 
-    async def open(self, _: bytes, keys: Primes, board: AsyncIterator[Part]) -> AsyncGenerator[OpenedPart, None]:
+    async def open(self, _: bytes, keys: Primes, board: AsyncIterator[Part]) -> AsyncGenerator[OpenedPart]:
         async for ballots, _seeds in board:
             yield OpenedPart([SEEDS[ballot[0]] for ballot in ballots], b"".join(ballots))
 

@@ -21,7 +21,7 @@ class Roll:
         self.town, self.election = town, election
 
     @classmethod
-    async def of(cls, town: Town, *members: RollMember | str) -> "Roll":
+    async def of(cls, town: Town, *members: RollMember | str) -> Roll:
         made = cls(town, await town.organiser.draft("One vote each", [FRUIT], late_voters=True))
         await made.upload(*members)
         return made

@@ -4,7 +4,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-
 from scripts import api_types
 
 ROOT = Path(__file__).parents[3]
@@ -27,7 +26,9 @@ def marker_faults() -> list[str]:
 def main() -> int:
     if faults := marker_faults():
         sys.exit("\n".join(faults))
-    return api_types.generate() or subprocess.call(["node", "node_modules/.bin/tsc", "--project", "tsconfig.strict.json"], cwd=ROOT)
+    return api_types.generate() or subprocess.call(
+        ["node", "node_modules/.bin/tsc", "--project", "tsconfig.strict.json"], cwd=ROOT
+    )
 
 
 sys.exit(main())

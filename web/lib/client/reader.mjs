@@ -40,7 +40,7 @@ export class Reader {
 
   /** All entries from `first` on, in order, as far as the node has them. */
   async *entries(first) {
-    for (let from = first; from !== null; ) {
+    for (let from = first; from !== null;) {
       const { entries, next } = await this.#get(`entries?from=${from}`, true);
       yield* entries.map(read);
       from = next;
@@ -50,7 +50,7 @@ export class Reader {
   /** The entries with lists of members, from `first` on and within the first `size`, in order. */
   async membershipEntries(first, size) {
     const found = [];
-    for (let from = first; from !== null; ) {
+    for (let from = first; from !== null;) {
       const { entries, next } = await this.#members(from, size);
       found.push(...entries.map(read));
       from = next;

@@ -64,7 +64,7 @@ function count(question, ballots, lot) {
 function iterate(ballots, hopeful, keep, seats, none) {
   const keepingAll = new Set(none === undefined ? hopeful : [...hopeful, none]);
   const paths = pathsOf(ballots, keepingAll, keep);
-  for (let before = null; ; ) {
+  for (let before = null; ;) {
     const votes = new Map([...keepingAll, ...keep.keys()].map((option) => [option, 0n]));
     for (const { path, weight } of paths) {
       let left = ONE;

@@ -45,7 +45,7 @@ class MeetingTrustee:
         self._meeting, self._is_over = meeting, False
         self._passed: set[bytes] = set()
 
-    async def attend(self) -> AsyncGenerator[KeyStep, None]:
+    async def attend(self) -> AsyncGenerator[KeyStep]:
         """Does each step when it is due, until the meeting has ended and no count waits."""
         async with aclosing(listen(self._account.api, self._meeting)) as events:
             async for name, _ in events:
@@ -55,7 +55,7 @@ class MeetingTrustee:
                     if self._is_over:
                         return
 
-    async def catch_up(self) -> AsyncGenerator[KeyStep, None]:
+    async def catch_up(self) -> AsyncGenerator[KeyStep]:
         """Does what is due now. Releases come first: the hall waits for them."""
         shown = await Chair(self._account.api, self._meeting).show()
         if not any(one["user"] for one in shown["list"]["trustees"]):

@@ -29,7 +29,7 @@ class OpenedPart(NamedTuple):
 
 
 class BoardCounter(CountPool):
-    def open(self, definition: bytes, keys: Primes, board: AsyncIterator[Part]) -> AsyncGenerator[OpenedPart, None]:
+    def open(self, definition: bytes, keys: Primes, board: AsyncIterator[Part]) -> AsyncGenerator[OpenedPart]:
         """Opens and counts each part. If a seed does not open its ballot, the keys do.
 
         Raises BrokenExecutor if a process was ended: begin again.

@@ -60,9 +60,7 @@ class ToErase(DueElection, frozen=True, kw_only=True):
     heard: int = 0  # How many nodes have compared the board.
 
 
-async def publication(
-    connection: Connection, parts: PrivateParts, election: ToPublish
-) -> AsyncGenerator[c.Command, None]:
+async def publication(connection: Connection, parts: PrivateParts, election: ToPublish) -> AsyncGenerator[c.Command]:
     """The commands that publish the ballots. `election` must be as new as the log."""
     name, status, ended_at = election.election, election.status, election.ended_at
     if status == OPEN and ended_at is None:
@@ -101,7 +99,7 @@ async def _is_broken(connection: Connection, election: ToPublish, before: int) -
     return bool(broken)
 
 
-async def erasure(connection: Connection, election: DueElection) -> AsyncGenerator[EraseCasts, None]:
+async def erasure(connection: Connection, election: DueElection) -> AsyncGenerator[EraseCasts]:
     """The commands that erase the private parts. Each names a range if no other election's ballots are in it."""
     async with _listed(connection, _CASTS, (election.eid,)) as casts:
         places = await _next(casts, ERASED_AT_ONCE) or [election.opened_at]

@@ -41,7 +41,7 @@ async def with_progress(connection: Connection, trustees: Sequence[TrusteeRow]) 
         for trustee in trustees
     )
     # The first check of a released key takes 10 ms for each factor.
-    return await asyncio.to_thread(list[TrusteeRow], rows) if any(key.p for key in known.values()) else list(rows)
+    return await asyncio.to_thread(list, rows) if any(key.p for key in known.values()) else list(rows)
 
 
 def with_key(trustee: TrusteeRow, key: KeyProgress) -> TrusteeRow:

@@ -280,7 +280,7 @@ def board_attested(event: BoardAttested, entry: Entry) -> Changes:
         yield put(own.BoardVerdict, event.election, differ=Plus(1))
 
 
-def verdict_rows(said: "RejectBoard | BoardRejected") -> list[Place]:
+def verdict_rows(said: RejectBoard | BoardRejected) -> list[Place]:
     return [*member_rows(said), own.BoardVerdict.place(said.election)]
 
 

@@ -104,7 +104,7 @@ def seal(ctx: Context, choice: bytes, s: bytes | None = None) -> bytes:
     return _seal(ctx, choice, seed, _Keys(ctx, seed))
 
 
-def _seal(ctx: Context, choice: bytes, seed: bytes, keys: "_Keys") -> bytes:
+def _seal(ctx: Context, choice: bytes, seed: bytes, keys: _Keys) -> bytes:
     if len(choice) > ctx.pad_len - _LENGTH_BYTES:
         raise EnvelopeError(f"a choice of {len(choice)} bytes does not fit {ctx.pad_len}")
     padded = (u16(len(choice)) + choice).ljust(ctx.pad_len, b"\0")
@@ -144,7 +144,7 @@ def open_with_seed(ctx: Context, env: bytes, seed: bytes) -> bytes:
     try:
         keys = _Keys(ctx, seed)
         padded = keys.cipher.decrypt(keys.nonce, body, ctx.encoded)
-    except (ValueError, InvalidTag):
+    except ValueError, InvalidTag:
         raise InvalidEnvelope("does not open") from None
     length = int.from_bytes(padded[:_LENGTH_BYTES], "big")
     choice = padded[_LENGTH_BYTES : _LENGTH_BYTES + length]

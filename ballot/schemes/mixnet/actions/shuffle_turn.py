@@ -38,6 +38,6 @@ async def claim_turn(services: Services, user: bytes, election: bytes) -> Shuffl
             pipe.get(key)
             pipe.pttl(key)
             _, first, left_ms = await pipe.execute()
-    except (RedisError, OSError):
+    except RedisError, OSError:
         return ShuffleTurn(0)
     return ShuffleTurn(0 if int(first) == own.number else max(0, left_ms - REMEMBERED_MS))

@@ -95,7 +95,7 @@ class MixTrustee:
         self._mix: Mix | None = None
         self._proven: list[MixStep] = []  # Steps that this trustee made, or checked while they were pending.
 
-    def in_election(self, election: bytes) -> "MixTrustee":
+    def in_election(self, election: bytes) -> MixTrustee:
         """The same trustee in another election that shares the key: a meeting's vote, or a second round."""
         return MixTrustee(self.account, self.log, election, self._seed, self._scope)
 

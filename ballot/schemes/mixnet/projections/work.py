@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 import psycopg
@@ -20,8 +20,6 @@ from ..voting.mix import Mix, step_bytes
 from ..voting.parts import MixStep, StepKind, part_count
 from ..voting.record import joined_step, plain_ballots
 from ..voting.steps import finish
-
-E = TypeVar("E", MixBallotCast, MixPartSent)
 
 # Both tables have rows only for entries that are not void.
 BALLOTS = """
@@ -109,5 +107,5 @@ def step_in(parts: Iterable[bytes]) -> MixStep:
     return joined_step([_event(public, MixPartSent) for public in parts])
 
 
-def _event(public: bytes, kind: type[E]) -> E:
+def _event[E: (MixBallotCast, MixPartSent)](public: bytes, kind: type[E]) -> E:
     return msgspec.convert(decode_map(public), kind, builtin_types=(bytes,))

@@ -149,7 +149,7 @@ def _part_name(part: SendMixPart | MixPartSent) -> bytes:
     return sha256(part.signature + part.data).digest()
 
 
-def _step_rows(message: "SendMixPart | MixPartSent | AttestMixStep | MixStepAttested") -> list[Place]:
+def _step_rows(message: SendMixPart | MixPartSent | AttestMixStep | MixStepAttested) -> list[Place]:
     return turn_rows(message.election)
 
 

@@ -150,7 +150,7 @@ def check_words_through(proof: Steps[None], data: Buffer, points: int, scalars: 
                 raise MixnetError("InvalidPoint" if index < points else "InvalidScalar", f"word {index} is not allowed")
             yield
         yield from proof
-    except (MixnetError, RuntimeError):  # `add` raises the second for a point that is not on the curve.
+    except MixnetError, RuntimeError:  # `add` raises the second for a point that is not on the curve.
         yield from check_words(data, points, scalars)  # An invalid word comes before every other fault.
         raise
 

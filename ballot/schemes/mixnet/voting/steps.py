@@ -5,16 +5,14 @@ The caller decides when to pause, so the same function serves a command, a worke
 
 from collections.abc import Generator
 from hashlib import sha256
-from typing import TypeVar
 
-T = TypeVar("T")
-Steps = Generator[None, None, T]
+type Steps[T] = Generator[None, None, T]
 Buffer = bytes | bytearray | memoryview
 
 _HASHED_PER_STEP = 1 << 18
 
 
-def finish(steps: Steps[T]) -> T:
+def finish[T](steps: Steps[T]) -> T:
     """Does all the work without a pause."""
     try:
         while True:

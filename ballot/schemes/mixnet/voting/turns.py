@@ -66,7 +66,7 @@ class MixTurns:
     authors: list[own.MixAuthor]
 
     @classmethod
-    def of(cls, view: View, election: t.Election) -> "MixTurns":
+    def of(cls, view: View, election: t.Election) -> MixTurns:
         name, opened = election.election, opened_election(election)
         numbers = [SERVERS, *opened.keys.ceremony.numbers]
         authors = [view.get(own.MixAuthor, name, number) or own.MixAuthor(name, number) for number in numbers]

@@ -5,7 +5,7 @@ recognises anything by its text, and it does so only where no id came with it.
 """
 
 from collections.abc import Callable, Sequence
-from typing import Any, TypeVar, get_args
+from typing import Any, get_args
 
 import msgspec
 from msgspec.structs import replace
@@ -51,11 +51,10 @@ from ...definitions.question import About, DefinitionError, Question, Rules
 from ...definitions.unopposed import Unopposed, Vacancy
 from .unshown_rules import with_stored_limits, with_unshown_rules
 
-T = TypeVar("T")
 _Sent = tuple[Question, QuestionIds]
 
 
-def paired(
+def paired[T](
     new: Sequence[T], old: Sequence[T], *tests: Callable[[T, T], bool], may_replace: Callable[[T, T], bool]
 ) -> list[int | None]:
     """For each new item, the place of the old one that it is, by the first of the `tests` that finds one.
