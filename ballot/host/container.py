@@ -7,6 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from ..http.views.host import HostView
+from ..local.guard import open_pidfd, send_signal
 from .config import PID_FILE, HostConfig, HostError, HostFolder
 from .service import READY_S, await_status
 
@@ -14,9 +15,9 @@ from .service import READY_S, await_status
 def restart(folder: HostFolder, config: HostConfig) -> HostView:
     """Ends the server, and the script starts it again. Returns once it is ready or has a problem. Raises HostError."""
     with suppress(FileNotFoundError, ProcessLookupError, ValueError):  # It is not running.
-        server = os.pidfd_open(int(Path(os.environ[PID_FILE]).read_text()))
+        server = open_pidfd(int(Path(os.environ[PID_FILE]).read_text()))
         try:
-            signal.pidfd_send_signal(server, signal.SIGTERM)
+            send_signal(server, signal.SIGTERM)
             select.select([server], [], [], READY_S)
         finally:
             os.close(server)

@@ -31,6 +31,17 @@ def _system_call(*numbers: int) -> int:
     return result
 
 
+def open_pidfd(pid: int) -> int:
+    """Returns a file descriptor that names the process, and is readable once it has ended. Raises OSError."""
+    return _system_call(PIDFD_OPEN, pid, 0)
+
+
+def send_signal(pidfd: int, number: signal.Signals) -> None:
+    """Signals the process, unless it has ended."""
+    with suppress(ProcessLookupError):
+        _system_call(PIDFD_SEND_SIGNAL, pidfd, number, 0, 0)
+
+
 class ChildReaper:
     """The parent's side. A pidfd always names the same process, a number does not."""
 
@@ -44,7 +55,7 @@ class ChildReaper:
         with self._lock:
             line = self._line or self._start()
             try:
-                child = _system_call(PIDFD_OPEN, pid, 0)
+                child = open_pidfd(pid)
             except OSError:  # A kernel before 5.3, or a sandbox: children end only if this process ends in order.
                 return
             try:
@@ -73,12 +84,12 @@ def guard(line: socket.socket) -> None:
         _forget_ended(children, 0.0)
         children |= {child: signal.Signals(data[0]) for child in received}
     for child, ending in children.items():
-        _send(child, ending)
+        send_signal(child, ending)
     deadline = monotonic() + PATIENCE_S
     while children and monotonic() < deadline:
         _forget_ended(children, POLL_S)
     for child in children:
-        _send(child, signal.SIGKILL)
+        send_signal(child, signal.SIGKILL)
 
 
 def _forget_ended(children: dict[int, signal.Signals], wait_s: float) -> None:
@@ -86,11 +97,6 @@ def _forget_ended(children: dict[int, signal.Signals], wait_s: float) -> None:
     for child in select.select(list(children), [], [], wait_s)[0]:
         del children[child]
         os.close(child)
-
-
-def _send(child: int, number: signal.Signals) -> None:
-    with suppress(ProcessLookupError):
-        _system_call(PIDFD_SEND_SIGNAL, child, number, 0, 0)
 
 
 CHILDREN = ChildReaper()

@@ -23,6 +23,7 @@ import psycopg
 import pytest
 
 from ballot.local.cluster import read_environment
+from ballot.local.guard import open_pidfd, send_signal
 from tests.chaos.machines import with_descendants
 from tests.support.readme import check, up
 from tests.support.readme import folder as folder
@@ -83,7 +84,7 @@ def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where
         assert len(first) == NODES, printed
         assert check(tmp_path, f"http://{first[0]}") == ["audit: PASS", "same"]
         token = makes_the_first_organiser_once(printed)
-        children = [os.pidfd_open(pid) for pid in with_descendants(process.pid)[1:]]
+        children = [open_pidfd(pid) for pid in with_descendants(process.pid)[1:]]
         # Ledger process, gunicorn with a worker, PostgreSQL; Redis and the guard.
         assert len(children) >= 4 * NODES + 2
         process.kill()
@@ -92,7 +93,7 @@ def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where
         finally:
             for child in children:
                 with suppress(ProcessLookupError):
-                    signal.pidfd_send_signal(child, signal.SIGKILL)
+                    send_signal(child, signal.SIGKILL)
                 os.close(child)
     shutil.rmtree(folder / "local")  # Now it is a folder with a real election that `ballot up` knows nothing of.
     host, port = first[0].split(":")

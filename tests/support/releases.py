@@ -39,7 +39,6 @@ def unpack(revision: str, folder: Path) -> dict[str, str]:
         pytest.skip("this needs git, and a clone of the repository")
     archive = ["git", "-C", ROOT, "archive", revision, "--", ".", ":!docs/pictures"]
     with subprocess.Popen(archive, stdout=subprocess.PIPE) as git, tarfile.open(fileobj=git.stdout, mode="r|") as files:
-        files.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12's Python has none.
         files.extractall(folder)
     assert git.returncode == 0, f"this clone lacks {revision}: run `git fetch --unshallow`"
     return {"PYTHONPATH": f"{SHORTCUTS}{os.pathsep}{folder}", "PYTHONSAFEPATH": "1", "PYTHONDONTWRITEBYTECODE": ""}

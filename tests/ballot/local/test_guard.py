@@ -12,11 +12,13 @@ from contextlib import suppress
 import pytest
 
 from ballot.local import guard
+from ballot.local.guard import open_pidfd, send_signal
 from tests.support.waiting import PATIENCE_S
 
 PARENT = """
 import os, signal, subprocess, sys
-del os.pidfd_open, signal.pidfd_send_signal  # As in some builds of Python.
+vars(os).pop("pidfd_open", None)  # As in some builds of Python.
+vars(signal).pop("pidfd_send_signal", None)
 from ballot.local.guard import CHILDREN
 for _ in range(int(sys.argv[1])):
     child = subprocess.Popen(["sleep", "60"], start_new_session=True)
@@ -32,7 +34,7 @@ def started(children: int) -> tuple[subprocess.Popen[str], list[int]]:
     argv = [sys.executable, "-c", PARENT, str(children)]
     parent = subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
     assert parent.stdout is not None
-    return parent, [os.pidfd_open(int(parent.stdout.readline())) for _ in range(children)]
+    return parent, [open_pidfd(int(parent.stdout.readline())) for _ in range(children)]
 
 
 def have_ended(children: Sequence[int], within_s: float) -> bool:
@@ -57,7 +59,7 @@ def test_a_child_that_does_not_end_by_itself_is_ended_by_force(monkeypatch: pyte
     deaf = subprocess.Popen([sys.executable, "-c", DEAF], stdout=subprocess.PIPE)
     assert deaf.stdout is not None and deaf.stdout.read(1) == b"1"
     ours, theirs = socket.socketpair()
-    socket.send_fds(ours, [bytes([signal.SIGTERM])], [os.pidfd_open(deaf.pid)])
+    socket.send_fds(ours, [bytes([signal.SIGTERM])], [open_pidfd(deaf.pid)])
     ours.close()
     with theirs:
         guard.guard(theirs)
@@ -82,5 +84,5 @@ def test_a_guard_that_somebody_killed_stops_nobody() -> None:
 def stop(children: Sequence[int]) -> None:
     for child in children:
         with suppress(ProcessLookupError):
-            signal.pidfd_send_signal(child, signal.SIGKILL)
+            send_signal(child, signal.SIGKILL)
         os.close(child)
