@@ -191,7 +191,7 @@ $(FUZZING)/.installed: requirements.txt | python
 	$(FUZZING)/bin/pip install --quiet --require-hashes -r requirements.txt
 	@touch $@
 
-fuzz: $(FUZZING)/.installed ## fuzz every parser of outside bytes, guided by coverage (SECONDS=60 each, TARGETS="ballot export")
+fuzz: $(FUZZING)/.installed ## fuzz every parser of outside bytes, guided by coverage (SECONDS=60 each, TARGETS="ballot export"; needs python3.14)
 	@$(FUZZING)/bin/python -c 'import atheris' 2>/dev/null || \
 		{ echo "atheris has no wheel for this machine: the property tests of make unit stand alone" >&2; exit 1; }
 	$(FUZZING)/bin/python -m tests.fuzz $(if $(SECONDS),--seconds $(SECONDS)) $(TARGETS)

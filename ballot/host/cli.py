@@ -209,10 +209,10 @@ def install(folder: HostFolder, new_password: bool, user: str, unit: Path, **opt
 
 @host.command(short_help="Upgrade the server, with its Python and PostgreSQL.")
 @click.argument("folder", required=False, type=click.Path(path_type=Path, resolve_path=True))
-@click.option("--python", default="python3", show_default=True, help="The Python to install it for.")
+@click.option("--python", default="python3.15", show_default=True, help="The Python to install it for.")
 @unit_option
 def upgrade(folder: Path | None, python: str, unit: Path) -> None:
-    """Upgrade to the version in FOLDER, this machine's Python and its newest PostgreSQL.
+    """Upgrade to the version in FOLDER, the Python of --python and this machine's newest PostgreSQL.
 
     Without FOLDER the version stays: do that after an upgrade of Debian. It makes a backup, tries the new installation
     on a copy of the data, and goes back if that fails. Nothing is lost, and the log gets no mark. The site is away for

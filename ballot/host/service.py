@@ -27,7 +27,7 @@ ON_THE_PATH = Path("/usr/local/bin/ballot")
 
 # It takes the place of the script that pip makes, which would end in a traceback.
 LAUNCHER = """#!/bin/sh
-# Written by `ballot host install`. A new Python, as a new Debian brings it, does not find the installed packages.
+# Written by `ballot host install`. Another version of Python does not find the installed packages.
 if {python} -I -c 'import ballot' 2>/dev/null; then exec {python} -I -m ballot "$@"; fi
 if [ "$1 $2" = "host upgrade" ]; then shift 2; exec python3 -I {upgrade} "$@"; fi
 echo 'Python has changed since Ballot Ledger was installed. As root, run `ballot host upgrade`: it loses nothing.' >&2

@@ -21,6 +21,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 DEFAULT_UNIT = Path("/etc/systemd/system/ballot.service")
+DEFAULT_PYTHON = "python3.15"
+"""Debian's `python3` is too old."""
 NOT_PINNED = ("ballot-ledger", "ballot_ledger", "pip", "setuptools")
 HASHES = Path("deploy", "host-requirements.txt")
 INSTALLED_HASHES = Path("ballot", "host", "requirements.txt")
@@ -168,6 +170,8 @@ def upgrade(unit: Path, source: Path | None, python: str) -> None:
         raise UpgradeError(f"{source} is not a folder of this or a later version: it must have setup.cfg and {HASHES}")
     if any(path.is_relative_to(prefix) for path in (data, source or data)):
         raise UpgradeError(f"{prefix} is replaced as a whole: keep the data and the new version elsewhere")
+    if not shutil.which(python):
+        raise UpgradeError(f"{python} was not found: install Python 3.15 or newer, or name it with --python")
     if is_upgrading(data):
         raise UpgradeError("another upgrade is running: wait for it")
     new, old = (prefix.with_name(f"{prefix.name}.upgrade-{which}") for which in ("new", "old"))
@@ -207,7 +211,7 @@ def main(arguments: list[str] | None = None) -> None:
     parser = argparse.ArgumentParser(prog="ballot host upgrade", description="Upgrade the server on this machine.")
     parser.add_argument("folder", nargs="?", type=Path, default=beside if (beside / "setup.cfg").exists() else None)
     parser.add_argument("--unit", type=Path, default=DEFAULT_UNIT)
-    parser.add_argument("--python", default="python3")
+    parser.add_argument("--python", default=DEFAULT_PYTHON)
     given = parser.parse_args(arguments)
     try:
         upgrade(given.unit.absolute(), given.folder and given.folder.resolve(), given.python)

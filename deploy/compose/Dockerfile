@@ -2,7 +2,7 @@
 #
 # The release of Debian decides the version of PostgreSQL, and a database opens only with the version that made it.
 # When it changes, the changelog must send operators to "A newer PostgreSQL" in docs/run/compose.md.
-FROM debian:13-slim AS system
+FROM python:3.15-slim-trixie AS system
 # The user comes first, so that the packages' users do not take its number. The server makes its own database.
 RUN groupadd --gid 10001 ballot \
     && useradd --uid 10001 --gid ballot --create-home --shell /usr/sbin/nologin ballot \
@@ -10,7 +10,7 @@ RUN groupadd --gid 10001 ballot \
     && echo "create_main_cluster = false" > /etc/postgresql-common/createcluster.d/none.conf \
     && apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
-        ca-certificates caddy postgresql-17 python3 python3-venv rclone redis-server \
+        ca-certificates caddy postgresql-17 rclone redis-server \
     && apt-get clean \
     && rm -rf /var/lib/apt/lists/*
 

@@ -72,7 +72,7 @@ def follow_the_readme(outside: Outside, machine: Machine) -> tuple[str, list[str
     scripts = {
         "apt": f'echo apt "$@" >> {tools}/calls',
         "systemctl": f'echo systemctl "$@" >> {tools}/calls; test ! -e {tools}/ended',
-        "python3": f'{sys.executable} "$@" && cd {prefix}/lib/python3*/site-packages && echo {packages} > others.pth'
+        "python3.15": f'{sys.executable} "$@" && cd {prefix}/lib/python3*/site-packages && echo {packages} > others.pth'
         " && rm -rf setuptools*",  # The pinned version is among the others.
     }
     for name, script in scripts.items():

@@ -122,7 +122,7 @@ class Debian:
         self.unit = f"--unit {self.folder}/ballot.service"
         (tools := self.folder / "tools").mkdir()
         packages = next(path for path in sys.path if path.endswith("site-packages"))
-        for name, script in (("systemctl", SYSTEMCTL), ("python3", PYTHON)):
+        for name, script in (("systemctl", SYSTEMCTL), ("python3", PYTHON), ("python3.15", PYTHON)):
             (tools / name).write_text(script.format(folder=self.folder, python=sys.executable, packages=packages))
             (tools / name).chmod(0o755)
         offline = {"PIP_NO_INDEX": "1", "PIP_NO_DEPS": "1", "PIP_NO_BUILD_ISOLATION": "0"}

@@ -7,10 +7,10 @@ import subprocess
 from pathlib import Path
 
 from ballot.host.config import HostFolder
-from tests.release.machine import ROOT, CannotRun, bootstrap, cached, copy_source, wheels
+from tests.release.machine import ROOT, CannotRun, bootstrap, cached, copy_source, default_python_hooks, wheels
 from tests.swarm.docker import docker, inspect
 
-BASE_IMAGE = "debian:13-slim"
+BASE_IMAGE = "python:3.15-slim-trixie"
 COMMAND_S = 1800
 
 
@@ -25,17 +25,18 @@ def compose_command():
 
 
 def base_image():
-    """A stand-in for Debian's image, as a tar file. The packages that the Dockerfile installs are in apt's cache."""
+    """A stand-in for Python's image, as a tar file. The packages that the Dockerfile installs are in apt's cache."""
     dockerfile = (ROOT / "deploy/compose/Dockerfile").read_text()
     packages = re.search(r"--no-install-recommends \\\s+([^\\]+?) \\", dockerfile)[1]
     hooks = [
+        *default_python_hooks(),
         f'chroot "$1" apt-get -qq --download-only --no-install-recommends install {packages}',
         "echo 'Acquire::Retries 0;' > $1/etc/apt/apt.conf.d/offline",
         "echo force-unsafe-io > $1/etc/dpkg/dpkg.cfg.d/docker-apt-speedup",
     ]
 
     def make(folder):
-        bootstrap("trixie", folder / "root.tar", "passwd", hooks, ["--skip=cleanup/apt"])
+        bootstrap("trixie", folder / "root.tar", "ca-certificates,netbase,passwd,tzdata", hooks, ["--skip=cleanup/apt"])
 
     return cached("debian", repr(hooks), make) / "root.tar"
 
@@ -44,7 +45,7 @@ class Project:
     def __init__(self, path, command):
         self.path, self._command = path, command
         copy_source(path)
-        shutil.copytree(wheels(ROOT / "deploy/host-requirements.txt", "3.13"), path / "wheels")
+        shutil.copytree(wheels(ROOT / "deploy/host-requirements.txt"), path / "wheels")
 
     def trust(self, authorities):
         """All that differs from an operator's container: it is built offline, and trusts the test's authorities."""

@@ -3,6 +3,7 @@
 It is cached by what was asked for, so that a second run downloads nothing.
 """
 
+import platform
 import subprocess
 import sys
 import tempfile
@@ -10,10 +11,11 @@ from configparser import ConfigParser
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.release.machine import ROOT, bootstrap, cached, quietly
+from tests.release.machine import ROOT, bootstrap, cached, python_hooks, quietly
 
 OLD, NEW = "bookworm", "trixie"
-PYTHONS = ("3.11", "3.13")
+OLD_PYTHON = "3.11"
+"""Debian 12's, on which the releases up to 0.8.0 were installed."""
 BASE = "systemd,systemd-sysv,dbus,ca-certificates"
 """What a rented machine comes with."""
 OPTIONAL = ("rclone", "systemd-timesyncd")
@@ -23,7 +25,7 @@ OPTIONAL = ("rclone", "systemd-timesyncd")
 @dataclass(frozen=True)
 class Downloads:
     debian: Path
-    """An empty Debian 12, with the README's packages downloaded but not installed."""
+    """An empty Debian 12 with Python, and with the README's packages downloaded but not installed."""
     upgrade: Path
     """The `sources.list`, `lists` and `archives` with which apt takes that to Debian 13."""
     wheels: Path
@@ -31,10 +33,13 @@ class Downloads:
 
 def fetch(packages, since=""):
     """`packages` are those of the README's first line, and `since` is an earlier release that is installed first."""
-    wanted = " ".join(sorted({*packages, *OPTIONAL}))
-    versions = [(_read("constraints.txt", commit), _requirements(commit)) for commit in sorted({"", since})]
+    wanted = " ".join(sorted({*packages, *OPTIONAL, "python3-venv"}))
+    versions = [(_read("constraints.txt", ""), _requirements(""), platform.python_version())]
+    if since:
+        # pip reads markers with the Python that runs it, and Debian 12's needs async-timeout.
+        versions.append((_read("constraints.txt", since), [*_requirements(since), "async-timeout"], OLD_PYTHON))
     return Downloads(
-        cached(OLD, BASE + wanted, lambda folder: _debian(folder, wanted)),
+        cached(OLD, BASE + wanted + repr(python_hooks()), lambda folder: _debian(folder, wanted)),
         cached(NEW, BASE + wanted, lambda folder: _upgrade(folder, wanted)),
         cached("wheels", repr(versions), lambda folder: _wheels(folder, versions)),
     )
@@ -45,7 +50,8 @@ def _apt(arguments):
 
 
 def _debian(folder, packages):
-    bootstrap(OLD, folder, BASE, [_apt(f"--download-only install {packages}")], ["--skip=cleanup/apt"])
+    hooks = [*python_hooks(), _apt(f"--download-only install {packages}")]
+    bootstrap(OLD, folder, BASE, hooks, ["--skip=cleanup/apt"])
 
 
 def _upgrade(folder, packages):
@@ -77,15 +83,13 @@ def _requirements(commit):
     setup.read_string(_read("setup.cfg", commit))
     extras = setup["options.extras_require"]
     lines = "\n".join([setup["options"]["install_requires"], extras["node"], extras["host"], extras["build"]])
-    # pip reads markers with the Python that runs it, and Debian 12's needs async-timeout.
-    return [line for line in lines.splitlines() if line and not line.startswith("ballot-ledger")] + ["async-timeout"]
+    return [line for line in lines.splitlines() if line and not line.startswith("ballot-ledger")]
 
 
 def _wheels(folder, versions):
     pip = [sys.executable, "-m", "pip", "download", "--quiet", "--dest", str(folder), "--only-binary", ":all:"]
-    for pins, requirements in versions:
+    for pins, requirements, python in versions:
         with tempfile.NamedTemporaryFile("w") as constraints:
             constraints.write(pins)
             constraints.flush()
-            for python in PYTHONS:
-                quietly([*pip, "--python-version", python, "--constraint", constraints.name, *requirements])
+            quietly([*pip, "--python-version", python, "--constraint", constraints.name, *requirements])

@@ -133,7 +133,10 @@ class Life:
     def take_over(self):
         """the upgrade from the earlier release to this folder"""
         self.server.copy_source()
-        assert "upgraded" in self.server.type("python3 -m ballot.host.upgrade")
+        assert "the server is as it was" in self.server.type(
+            "python3 -m ballot.host.upgrade --python python3", status=1
+        )
+        assert "Python 3.15" in self.server.type("ballot host upgrade . --python python3.15")
         self.server.type(readme_lines()[0])
 
     def copy_backups_away(self):
@@ -206,8 +209,7 @@ class Life:
         self.server.power_off()
         self.server.boot()
         assert "trixie" in self.server.type("cat /etc/os-release")
-        assert "ballot host upgrade" in self.server.type("ballot host doctor", status=78)
-        wait_for("the remedy", lambda: "ballot host upgrade" in self.server.type("journalctl -b -u ballot"))
+        wait_for("the site", self.is_up)
         printed = self.server.type("ballot host upgrade")
         assert "upgraded" in printed and "no hashes to check" not in printed, printed
         assert [file.read_text() for file in self.server.folder.path.glob("node1/postgres/**/base/1/PG_VERSION")] == [

@@ -43,7 +43,7 @@ def without_new_fields(answer, stored):
 def extract_host(file, folder):
     """Extracts the archive, and leaves the folder's own permissions as they are."""
     with tarfile.open(file) as archive:
-        archive.extraction_filter = getattr(tarfile, "tar_filter", None)  # Debian 12's Python has none.
+        archive.extraction_filter = tarfile.tar_filter
         archive.extractall(folder, [member for member in archive if member.name != "."])
 
 

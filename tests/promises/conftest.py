@@ -18,7 +18,6 @@ from tests.support.town import PASSWORD, Town
 @pytest.fixture(params=FORMATS, ids=archive_name)
 def kept(request, tmp_path):
     with tarfile.open(request.param) as archive:
-        archive.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12's Python has none.
         archive.extractall(tmp_path)
     return tmp_path
 

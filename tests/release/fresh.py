@@ -1,4 +1,4 @@
-"""`make demo` and `make test` as an ordinary user, on a Debian that has nothing but Python, venv and make.
+"""`make demo` and `make test` as an ordinary user, on a Debian that has nothing but Python, Node.js and make.
 
 The container shares this machine's network and trusts its certificate authorities, because both commands download.
 """
@@ -10,10 +10,10 @@ import sys
 import tempfile
 from pathlib import Path
 
-from .machine import CACHE, bootstrap, cached, conclude, copy_source, quietly, require
+from .machine import CACHE, bootstrap, cached, conclude, copy_source, default_python_hooks, quietly, require
 
 RELEASES = {"12": "bookworm", "13": "trixie"}
-PACKAGES = "python3,python3-venv,make"
+PACKAGES = "ca-certificates,libatomic1,make"
 USER, SOURCE = "54321:54321", "home/ada/ballot-ledger"
 AUTHORITIES = "/etc/ssl/certs/ca-certificates.crt"
 INHERITED = ("http_proxy", "https_proxy", "no_proxy", "pip_index_url", "npm_config_registry")
@@ -23,8 +23,20 @@ mount --bind "$1" "$0/home/ada/.cache" && /usr/sbin/chroot --userspec={USER} "$0
 """
 
 
+def node_hooks():
+    """Returns the hooks that install copies of this machine's Node.js and npm."""
+    node, npm = (Path(shutil.which(name)).resolve() for name in ("node", "npm"))
+    return [
+        f'cp {node} "$1/usr/local/bin/node"',
+        f'cp --archive {npm.parents[1]} "$1/usr/local/lib/npm"',
+        f'ln -s ../lib/npm/bin/{npm.name} "$1/usr/local/bin/npm"',
+    ]
+
+
 def empty_debian(release):
     hooks = [
+        *default_python_hooks(),
+        *node_hooks(),
         'echo ada:x:54321:54321::/home/ada:/bin/sh >> "$1/etc/passwd"',
         'echo ada:x:54321: >> "$1/etc/group"',
         'mkdir -p "$1/home/ada/.cache"',

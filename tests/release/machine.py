@@ -3,7 +3,9 @@
 import ctypes
 import hashlib
 import os
+import platform
 import shutil
+import ssl
 import subprocess
 import sys
 import time
@@ -78,17 +80,36 @@ def bootstrap(release, target, packages, hooks=(), options=()):
     quietly([*command, release, str(target)])
 
 
-def wheels(requirements, python):
-    """A folder with the wheels of a file of hashed requirements for this version of Python, and with setuptools."""
+def python_hooks():
+    """Returns the hooks for `bootstrap` that install a copy of the running Python. Debian's own is too old."""
+    prefix = Path(sys.base_prefix).resolve()
+    if prefix in (Path("/usr"), Path("/usr/local")):
+        raise CannotRun(
+            "the containers get a copy of this Python, so it needs a folder of its own, such as /opt/python"
+        )
+    name = f"python3.{sys.version_info.minor}"
+    hooks = [f'mkdir -p "$1{prefix}" && cp --archive {prefix}/. "$1{prefix}" # {platform.python_version()}']
+    hooks += [f'ln -s {prefix}/bin/{name} "$1/usr/local/bin/{name}"']
+    # Some builds bring their own certificate authorities, and the tests add theirs to the system's.
+    if Path(authorities := ssl.get_default_verify_paths().openssl_cafile).is_relative_to(prefix):
+        hooks += [f'ln -sf /etc/ssl/certs/ca-certificates.crt "$1{authorities}"']
+    return hooks
+
+
+def default_python_hooks():
+    """Returns the hooks that also make it `python3`, as in the official image."""
+    return [*python_hooks(), f'ln -s python3.{sys.version_info.minor} "$1/usr/local/bin/python3"']
+
+
+def wheels(requirements):
+    """A folder with the wheels of a file of hashed requirements, and with setuptools."""
 
     def download(folder):
         pip = [sys.executable, "-m", "pip", "download", "--quiet", "--dest", str(folder), "--only-binary", ":all:"]
-        pip += ["--python-version", python]
         quietly([*pip, "--no-deps", "--requirement", str(requirements)])
-        # pip reads markers with the Python that runs it, and Debian 12's needs async-timeout.
-        quietly([*pip, "--constraint", str(ROOT / "constraints.txt"), "async-timeout", "setuptools", "wheel"])
+        quietly([*pip, "--constraint", str(ROOT / "constraints.txt"), "setuptools", "wheel"])
 
-    return cached(f"wheels{python.replace('.', '')}", requirements.read_text(), download)
+    return cached(f"wheels3{sys.version_info.minor}", requirements.read_text(), download)
 
 
 def copy_source(target, revision=""):

@@ -38,7 +38,7 @@ def prepare(context: Path, say: Report) -> str:
     say("compiling")
     subprocess.run(["make", "--silent", "wheels"], cwd=ROOT, check=True)
     copy_source(context)
-    shutil.copytree(wheels(ROOT / "deploy/requirements.txt", "3.11"), context / "wheels")
+    shutil.copytree(wheels(ROOT / "deploy/requirements.txt"), context / "wheels")
     [compiled] = ROOT.glob("wheels/ballot_ledger-*-cp3*.whl")
     shutil.copy(compiled, context / "wheels")
     return f"wheels/{compiled.name}"

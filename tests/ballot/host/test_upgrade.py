@@ -1,11 +1,12 @@
-"""An upgrade installs no package whose hash differs from the pinned one."""
+"""What an upgrade installs, and with which Python."""
 
 import sys
 import zipfile
 
 import pytest
 
-from ballot.host import upgrade
+from ballot.host import cli, upgrade
+from tests.support.node import ROOT
 
 PYTHON = """#!/bin/sh
 {python} "$@" --without-pip && cd "$3"/lib/python3*/site-packages && echo {packages} >others.pth
@@ -28,3 +29,16 @@ def test_a_package_that_was_swapped_is_refused(has_source, tmp_path, monkeypatch
     hashes.write_text(f"swapped==1 --hash=sha256:{'0' * 64}\n")
     with pytest.raises(upgrade.UpgradeError, match="DO NOT MATCH THE HASHES"):
         upgrade._build(prefix, tmp_path / "new", source if has_source else None, str(python))
+
+
+def test_a_missing_python_is_named_before_anything_changes(tmp_path):
+    (prefix := tmp_path / "opt").mkdir()
+    (prefix / "pyvenv.cfg").touch()
+    (unit := tmp_path / "ballot.service").write_text(f"ExecStart={prefix}/bin/ballot host run --data /data\nUser=ada\n")
+    with pytest.raises(upgrade.UpgradeError, match=r"python3\.99 was not found: install Python"):
+        upgrade.upgrade(unit, None, "python3.99")
+
+
+def test_both_ways_to_upgrade_take_the_python_that_the_project_names():
+    [option] = (parameter for parameter in cli.upgrade.params if parameter.name == "python")
+    assert option.default == upgrade.DEFAULT_PYTHON == f"python{(ROOT / '.python-version').read_text().strip()}"
