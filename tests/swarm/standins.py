@@ -1,6 +1,6 @@
 """Local stand-ins for the base images, under the tags that the Dockerfile and the stack name, so nothing is pulled.
 
-Each is its release of Debian (mmdebstrap) with the same program, the same user and the same paths as the official image.
+Each is a minimal Debian (mmdebstrap) with the same program, the same user and the same paths as the official image.
 Where the version differs from the tag's, `VERSIONS` says so: what was shown was shown with that one.
 """
 
