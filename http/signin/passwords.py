@@ -2,13 +2,14 @@
 
 import asyncio
 import base64
+import runpy
 import unicodedata
 from functools import cache
 from hashlib import sha256
+from importlib.metadata import distribution
 from itertools import pairwise
 
 import bcrypt
-from zxcvbn.frequency_lists import FREQUENCY_LISTS
 
 from ..plumbing.limits import Turns
 from ..plumbing.problems import Refused
@@ -41,7 +42,9 @@ def check_strength(password: str, address: str = "") -> None:
 @cache
 def _common() -> frozenset[str]:
     """The 12,000 most frequent leaked passwords that are long enough."""
-    return frozenset(word for word in FREQUENCY_LISTS["passwords"] if len(word) >= MIN_LENGTH)
+    # Importing the package would keep 11 MB of other word lists in every worker.
+    module = runpy.run_path(str(distribution("zxcvbn").locate_file("zxcvbn/frequency_lists.py")))
+    return frozenset(word for word in module["FREQUENCY_LISTS"]["passwords"] if len(word) >= MIN_LENGTH)
 
 
 def _is_one_pattern(password: str) -> bool:
