@@ -31,7 +31,7 @@ async def login(cluster: DrillCluster, record: Recorder) -> None:
         step.saw = "access and refresh token"
     with record.step("use an access token that another key signed") as step:
         claims = jwt.decode(account.api.bearer, options={"verify_signature": False})
-        forged = jwt.encode(claims, secrets.token_bytes(64), "HS512")
+        forged = jwt.encode(claims, jwt.Key.load(secrets.token_bytes(64), "HS512"))
         await _refused(step, "InvalidToken", cluster.ask("GET", "/api/auth/me", bearer=forged))
     with record.step("refresh twice, which uses the first refresh token up") as step:
         # Twice, because the same answer can be asked for once more if it was lost.

@@ -85,7 +85,7 @@ class AccessTokens:
     def __init__(self, keys: Sequence[TokenKey], *, issuer: str, audience: str, lifetime_s: int) -> None:
         self._issuer, self._audience, self.lifetime_s = issuer, audience, lifetime_s
         self._signing = [(key, _jwk(key.private.public_key())) for key in keys]
-        self._public = {jwk["kid"]: (key.private.public_key(), jwk["alg"]) for key, jwk in self._signing}
+        self._public = {jwk["kid"]: jwt.Key.load(key.private.public_key(), jwk["alg"]) for key, jwk in self._signing}
         self.jwks = [jwk for _, jwk in self._signing]
         self._verified = lru_cache(MAX_VERIFIED)(self._verify)
 
@@ -117,7 +117,7 @@ class AccessTokens:
             **({"second_step_at": second_step_at} if second_step_at else {}),
             **({"second_step_again": True} if asks_again else {}),
         }
-        return jwt.encode(claims, key.private, algorithm=jwk["alg"], headers={"kid": jwk["kid"]})
+        return jwt.encode(claims, jwt.Key.load(key.private, jwk["alg"]), headers={"kid": jwk["kid"]})
 
     def read(self, token: str) -> Bearer:
         """Raises Refused(InvalidToken)."""
@@ -129,11 +129,11 @@ class AccessTokens:
     def _verify(self, token: str) -> tuple[Bearer, int]:
         """Also returns when the token expires."""
         try:
-            public, algorithm = self._key_of(token)
+            public = self._key_of(token)
             claims = jwt.decode(
                 token,
                 public,
-                algorithms=[algorithm],
+                algorithms=[public.algorithm_name],
                 issuer=self._issuer,
                 audience=self._audience,
                 leeway=LEEWAY_S,
@@ -151,8 +151,8 @@ class AccessTokens:
         except (jwt.InvalidTokenError, ValueError) as error:
             raise Refused("InvalidToken", "the access token is wrong or too old") from error
 
-    def _key_of(self, token: str) -> tuple[Ed25519PublicKey | RSAPublicKey, str]:
-        """The one of our own keys that the token names, and its algorithm. Raises jwt.InvalidTokenError."""
+    def _key_of(self, token: str) -> jwt.Key:
+        """Returns the one of our own keys that the token names. Raises jwt.InvalidTokenError."""
         found = self._public.get(str(jwt.get_unverified_header(token).get("kid")))
         if found is None:
             raise jwt.InvalidTokenError("the token names no key of ours")
