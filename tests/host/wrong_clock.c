@@ -4,6 +4,7 @@
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <semaphore.h>
 #include <stdint.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
@@ -39,4 +40,11 @@ time_t time(time_t *now) {
     struct timespec exact;
     clock_gettime(CLOCK_REALTIME, &exact);
     return now ? (*now = exact.tv_sec) : exact.tv_sec;
+}
+
+/* A Python that was built for an old C library waits for its locks by the wall clock. */
+int sem_timedwait(sem_t *semaphore, const struct timespec *deadline) {
+    struct timespec true_deadline = *deadline;
+    if (offset) true_deadline.tv_sec -= *offset;
+    return sem_clockwait(semaphore, CLOCK_REALTIME, &true_deadline);
 }
