@@ -4,8 +4,8 @@
 // that belongs to the client library, or that takes a part of the request as a text from its caller.
 
 import { relative, resolve } from "node:path";
-import * as ast from "typescript/unstable/ast";
-import { API } from "typescript/unstable/sync";
+import * as ast from "typescript/ast";
+import { API } from "typescript/sync";
 
 const METHOD = /^"(POST|PUT|PATCH|DELETE)"$/i;
 /** Matches by name, because an account often has no declared type. */
@@ -38,8 +38,8 @@ function takesParameter(call, owner) {
 }
 
 const compiler = new API({ cwd: resolve(".") });
-const [project] = compiler.updateSnapshot({ openProjects: [resolve("tsconfig.json")] }).getProjects();
-const calls = project.rootFiles
+const [project] = compiler.createSnapshot({ openProjects: [resolve("tsconfig.json")] }).getProjects();
+const calls = project.parsedCommandLine.fileNames
   .filter((file) => !LEFT_OUT.test(relative(".", file)))
   .flatMap((file) => descendants(project.program.getSourceFile(file)).filter(ast.isCallExpression));
 const callsByName = Map.groupBy(calls, ({ expression }) => (expression.name ?? expression).text);
