@@ -4,6 +4,9 @@ gunicorn itself waits for ever for the first request, accepts any number of conn
 not read their answer.
 """
 
+# gunicorn's master imports this file too, and would keep much of the API in memory without using it.
+__lazy_modules__ = ["ballot.http.plumbing.problems", "ballot.http.plumbing.sse"]
+
 import asyncio
 import gc
 import re
