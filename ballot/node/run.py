@@ -29,7 +29,7 @@ from ..projections.engine.upkeep import CHECK_TABLES, TableWatch, prepare_tables
 from ..projections.jobs.abandoning import Abandoning
 from ..projections.jobs.confirming import Confirming
 from ..projections.jobs.duties import Schedule
-from ..projections.jobs.duty import Duty
+from ..projections.jobs.duty import Duty, DutyGroup
 from ..projections.jobs.fork_reporting import ForkReporting
 from ..projections.jobs.mailing import Mailing
 from ..projections.jobs.notifying import Notifying
@@ -116,16 +116,17 @@ async def _run(settings: Settings) -> bool:
     by_the_clock = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding)]
     common: list[Duty[Any]] = [*by_the_clock, WaitingErasures(node, settings.dsn, post)]
     of_schemes = [duty for scheme in node_schemes() for duty in scheme.jobs(node, settings.dsn, settings.spare_keys)]
+    duty_group = DutyGroup(settings.dsn, [*common, *of_schemes])
     saved_usage = SavedUsage(post.provider, settings.state / "mail-usage.json")
     node.spawn(saved_usage.run())
     private_tables = [name for name, table in TABLES.items() if table.scope is Scope.NODES]
     purger = Purger(settings.dsn, private_tables, settings.state, settings.purge_s)
     node.watchers += [watch.notice, scrubber.notice, purger.notice, notifying.notice, forks.notice]
-    node.watchers += [duty.notice for duty in (*common, *of_schemes)]
+    node.watchers += [duty.notice for duty in duty_group.duties]
     node.alerts["index"] = node.repairs.alert
     node.alerts |= {"skipped": watch.skipped, "purge": lambda: purger.overdue, "fork": forks.alert}
     readers = [ReturnedMail(node, settings, inbox, post.provider)] if (inbox := make_inbox(settings)) else []
-    node.spawn(_work_while_sound(node, watch, [*common, *of_schemes, mailing, notifying, forks, *readers]))
+    node.spawn(_work_while_sound(node, watch, [duty_group, mailing, notifying, forks, *readers]))
     node.spawn(purger.run())
     await rpc.start()
     relax_collector()

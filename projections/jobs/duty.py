@@ -10,13 +10,13 @@ import asyncio
 import logging
 import time
 from abc import ABC, abstractmethod
-from collections.abc import Awaitable, Callable, Sequence
-from contextlib import suppress
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from contextlib import asynccontextmanager, suppress
 from functools import partial
 from typing import Any, LiteralString
 
 import msgspec
-from psycopg import OperationalError
+from psycopg import AsyncConnection, OperationalError
 from psycopg.rows import dict_row
 
 from ...ledger.errors import Unavailable
@@ -79,6 +79,8 @@ IDLE_S = 1.0
 """How long nobody looks again while the log gains nothing but votes, and no election was served. Votes come in
 crowds, and bring no work that is urgent.
 """
+KEEP_CONNECTION_S = 10.0
+"""How long a duty keeps its own database connection after its last work."""
 SUBMIT_TIMEOUT_S = 10.0
 
 
@@ -104,7 +106,7 @@ class DueElection(DueWork, frozen=True, kw_only=True):
 
 
 class Duty[R: DueWork](ABC):
-    """One kind of work. It has its own loop and database connection, so other kinds do not delay it."""
+    """One kind of work. It has its own loop, and works on its own connection, so other kinds do not delay it."""
 
     name = ""
     row: type[R]
@@ -140,19 +142,29 @@ class Duty[R: DueWork](ABC):
                 await self._news.wait()
         self._news.clear()
 
-    async def run(self) -> None:
-        connection = await connect_patiently(self._dsn, row_factory=dict_row)
+    async def run(self, shared_connection: Connection) -> None:
+        """Polls on the shared connection until there is work, and returns to it afterwards."""
         try:
-            async with asyncio.TaskGroup() as serving:
-                while True:
-                    await self._pause()
-                    if self._is_idle():
-                        continue
-                    for election in await self.look(connection):
-                        serving.create_task(self.serve(connection, election))
+            while True:
+                if elections := await self._poll(shared_connection):
+                    async with _own_connection(self._dsn, fallback=shared_connection) as connection:
+                        await self._serve_until_quiet(connection, elections)
         finally:
-            await connection.close()
             self.close()
+
+    async def _poll(self, connection: Connection) -> Sequence[R]:
+        await self._pause()
+        return () if self._is_idle() else await self.look(connection)
+
+    async def _serve_until_quiet(self, connection: Connection, elections: Sequence[R]) -> None:
+        deadline = time.monotonic() + KEEP_CONNECTION_S
+        async with asyncio.TaskGroup() as serving:
+            while self._served or time.monotonic() < deadline:
+                for election in elections:
+                    serving.create_task(self.serve(connection, election))
+                if self._served:
+                    deadline = time.monotonic() + KEEP_CONNECTION_S
+                elections = await self._poll(connection)
 
     def _is_idle(self) -> bool:
         others, now = self._node.applier.applied - self._votes, time.monotonic()
@@ -213,6 +225,35 @@ class Duty[R: DueWork](ABC):
         """Records a command. Raises Unavailable, also if it is refused."""
         if refusal := await ask(self._node, command, checkpoint=self.needs_checkpoint):
             raise Unavailable(f"{type(command).__name__} was refused: {refusal}")
+
+
+class DutyGroup:
+    """Runs duties. Those without work share one connection, because each costs PostgreSQL 2 to 3 MB."""
+
+    def __init__(self, dsn: str, duties: Sequence[Duty[Any]]) -> None:
+        self._dsn = dsn
+        self.duties = duties
+
+    async def run(self) -> None:
+        connection = await connect_patiently(self._dsn, row_factory=dict_row)
+        async with connection, asyncio.TaskGroup() as group:
+            for duty in self.duties:
+                group.create_task(duty.run(connection))
+
+
+@asynccontextmanager
+async def _own_connection(dsn: str, fallback: Connection) -> AsyncIterator[Connection]:
+    """Opens a connection for the block. If PostgreSQL has none left, the work goes on with `fallback`."""
+    connection = fallback
+    try:
+        connection = await AsyncConnection.connect(dsn, autocommit=True, row_factory=dict_row)
+    except OperationalError as error:
+        log.warning("a job has to share a connection to PostgreSQL", extra={"error": str(error)})
+    try:
+        yield connection
+    finally:
+        if connection is not fallback:
+            await connection.close()
 
 
 async def ask(node: Node, command: c.Command, *, checkpoint: bool = False) -> str:

@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import ExitStack, closing, contextmanager
+from importlib import import_module
 
 import psycopg
 import pytest
@@ -14,6 +15,8 @@ from ballot.ledger.store.connections import LEDGER_CONNECTIONS, START_CONNECTION
 from ballot.projections.engine.machine import ElectionMachine
 from ballot.projections.engine.scrub.record import load_record
 from ballot.projections.engine.upkeep import TableWatch
+from ballot.projections.jobs.duty import Duty
+from ballot.projections.scheme import node_schemes
 from ballot.schemes.mixnet.projections.work import CountSoFar, count_ballots
 from tests.support.town import running_town
 from tests.support.waiting import PATIENCE_S, until
@@ -21,6 +24,8 @@ from tests.support.waiting import PATIENCE_S, until
 pytestmark = pytest.mark.cluster
 
 WAITING = "waiting for a connection to PostgreSQL"
+IDLE_CONNECTIONS = 10
+"""What the ledger process holds while no job has work."""
 
 
 @pytest.fixture(scope="module")
@@ -61,6 +66,32 @@ async def test_the_workers_share_what_the_ledger_process_leaves_of_sixty(node, c
     assert ("raise max_connections" in caplog.text) == (workers > 20)
 
 
+def count_duties(base=Duty):
+    subclasses = [subclass for subclass in base.__subclasses__() if subclass.__module__.startswith("ballot.")]
+    return sum(map(count_duties, subclasses)) or 1
+
+
+def test_the_ledger_process_has_room_for_every_duty():
+    import_module("ballot.node.run")
+    assert node_schemes()  # Loads their duties.
+    assert IDLE_CONNECTIONS + count_duties() == LEDGER_CONNECTIONS
+
+
+def test_an_election_closes_on_time_while_no_connection_is_free():
+    with contextmanager(running_town)(nodes=1, BALLOT_DRILLS="1") as town:
+        town.run(close_on_time(town))
+
+
+async def close_on_time(town):
+    [node] = town.cluster.nodes
+    deadline = town.deadline()
+    election = await town.open_for(["ada@example.org"], closes_at=deadline.isoformat())
+    with connection_limit(node, 0):
+        await town.advance_clock(deadline)
+        await town.organiser.wait_for(election, ["closed", "published", "tallied"], PATIENCE_S)
+    assert "a job has to share a connection" in node.log.read_text()
+
+
 async def test_occasional_work_waits_for_its_connection(node, caplog):
     dsn = node.settings.dsn
     vault = node.settings.vault()
@@ -82,9 +113,9 @@ async def test_a_node_starts_once_while_connections_become_free(node):
         limits.enter_context(connection_limit(node, START_CONNECTIONS - 1))
         node.start_ledger()
         await until(lambda: "waiting for PostgreSQL" in node.log.read_text())
-        limits.enter_context(connection_limit(node, LEDGER_CONNECTIONS - 1))
+        limits.enter_context(connection_limit(node, IDLE_CONNECTIONS - 1))
         await until(lambda: WAITING in node.log.read_text())
-    await until(lambda: count_sessions(node) == LEDGER_CONNECTIONS)  # Raise it when you add a job.
+    await until(lambda: count_sessions(node) == IDLE_CONNECTIONS)
     with closing(node.client()) as client:
         assert not (await client.status()).damage
     assert "starting again" not in node.log.read_text()

@@ -26,6 +26,8 @@ async def has_passed(node, jobs, request):
 
 async def _await_pass(job):
     match job:
+        case object(duties=duties):  # A DutyGroup, which earlier releases lack.
+            await asyncio.gather(*map(_await_pass, duties))
         case Duty():
             await until(lambda: not job._served)  # A look skips the elections that are being served.
             job._look_again = 0.0

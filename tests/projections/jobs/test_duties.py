@@ -129,24 +129,25 @@ class Database:
     """The same elections are always due: four unless others are given. Counts how often it is asked."""
 
     def __init__(self, due: Sequence[int] = range(1, 5)) -> None:
-        self._due, self.asked = due, 0
+        self.due = due
+        self.asked = 0
+        self.closed = 0
 
     async def execute(self, query: str, values: object) -> Database:
         self.asked += 1
         return self
 
     async def fetchall(self) -> list[dict[str, bytes]]:
-        return [{"election": bytes([number])} for number in self._due]
+        return [{"election": bytes([number])} for number in self.due]
 
     async def close(self) -> None:
-        pass
+        self.closed += 1
 
 
-def connect(monkeypatch: pytest.MonkeyPatch, database: Database) -> None:
-    async def connected(*arguments: Any, **options: Any) -> Database:
-        return database
-
-    monkeypatch.setattr(duty, "connect_patiently", connected)
+def connect(monkeypatch: pytest.MonkeyPatch, database: Database) -> Database:
+    """Makes this the connection that a duty opens for its work."""
+    monkeypatch.setattr(duty, "AsyncConnection", SimpleNamespace(connect=AsyncMock(return_value=database)))
+    return database
 
 
 async def test_an_election_that_waits_fails_or_takes_long_keeps_no_other_waiting(
@@ -154,10 +155,10 @@ async def test_an_election_that_waits_fails_or_takes_long_keeps_no_other_waiting
 ) -> None:
     monkeypatch.setattr(duty, "POLL_S", 0.01)
     monkeypatch.setattr(duty, "FIRST_REST_S", 1000.0)
-    connect(monkeypatch, Database())
+    database = connect(monkeypatch, Database())
     some = Some()
     served = some.served
-    async with beside(some.run()):
+    async with beside(some.run(database)):
         await until(lambda: min(served.count(1), served.count(4)) > 3)
     assert served[:4] == [1, 2, 3, 4]
     assert served.count(3) == 1, "what is being served is not begun again"
@@ -167,18 +168,39 @@ async def test_an_election_that_waits_fails_or_takes_long_keeps_no_other_waiting
 async def test_an_entry_that_may_bring_work_ends_the_pause(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(duty, "POLL_S", 1000.0)
     monkeypatch.setattr(Some, "after", ("ElectionClosed",))
-    connect(monkeypatch, Database(due=[4]))
+    database = connect(monkeypatch, Database(due=[4]))
     some = Some()
-    async with beside(some.run()):
+    async with beside(some.run(database)):
         some.notice(chain([NewEvent("BallotCast", encode_map({})), NewEvent("ElectionClosed", encode_map({}))]))
         await until(lambda: some.served == [4])
+
+
+async def test_a_duty_keeps_a_connection_of_its_own_only_while_it_has_work(monkeypatch):
+    for name in ("POLL_S", "IDLE_S", "KEEP_CONNECTION_S"):
+        monkeypatch.setattr(duty, name, 0.001)
+    shared = Database(due=())
+    own = connect(monkeypatch, Database(due=()))
+    some = Some()
+    async with beside(some.run(shared)):
+        await until(lambda: shared.asked > 3)
+        assert (own.asked, own.closed) == (0, 0)
+
+        shared.due = [4]
+        await until(lambda: own.closed > 1)
+
+        shared.due = [3]
+        await until(lambda: 3 in some.served)
+        closed_before = own.closed
+        asked_before = own.asked
+        await until(lambda: own.asked > asked_before + 20)
+        assert own.closed == closed_before, "long work keeps its connection"
+    assert (own.closed, shared.closed) == (closed_before + 1, 0)
 
 
 async def test_nobody_asks_the_database_while_the_log_stands_still_and_nothing_is_due(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     database = Database(due=())
-    connect(monkeypatch, database)
 
     class Applier:
         """Its log stands still. It is asked fifty times."""
@@ -196,8 +218,8 @@ async def test_nobody_asks_the_database_while_the_log_stands_still_and_nothing_i
     monkeypatch.setattr(duty, "IDLE_S", 1000.0)
     some = Some()
     some._node = cast(Node, SimpleNamespace(applier=Applier()))
-    with pytest.raises(ExceptionGroup):
-        await some.run()
+    with pytest.raises(InterruptedError):
+        await some.run(database)
     assert database.asked == 1
 
 
