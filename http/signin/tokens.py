@@ -50,6 +50,12 @@ class TokenKey:
     signs_from: float = 0.0
 
 
+class _Signer(NamedTuple):
+    kid: str
+    key: jwt.Key
+    signs_from: float
+
+
 class Bearer(NamedTuple):
     """Whom a token stands for, and the name of its login. A login for `voting` has none of the user's roles.
 
@@ -84,9 +90,12 @@ class AccessTokens:
 
     def __init__(self, keys: Sequence[TokenKey], *, issuer: str, audience: str, lifetime_s: int) -> None:
         self._issuer, self._audience, self.lifetime_s = issuer, audience, lifetime_s
-        self._signing = [(key, _jwk(key.private.public_key())) for key in keys]
-        self._public = {jwk["kid"]: jwt.Key.load(key.private.public_key(), jwk["alg"]) for key, jwk in self._signing}
-        self.jwks = [jwk for _, jwk in self._signing]
+        self.jwks = [_jwk(key.private.public_key()) for key in keys]
+        self._signers: list[_Signer] = []
+        self._public: dict[str, jwt.Key] = {}
+        for key, jwk in zip(keys, self.jwks, strict=True):
+            self._signers.append(_Signer(jwk["kid"], jwt.Key.load(key.private, jwk["alg"]), key.signs_from))
+            self._public[jwk["kid"]] = jwt.Key.load(key.private.public_key(), jwk["alg"])
         self._verified = lru_cache(MAX_VERIFIED)(self._verify)
 
     def issue(
@@ -103,7 +112,7 @@ class AccessTokens:
     ) -> str:
         now, scope = int(time()), BY_LINK if by_link else BY_CODE if by_code else VOTING if voting else ""
         scope = BY_TRUSTEE_LINK if by_trustee_link else scope
-        key, jwk = next((one for one in reversed(self._signing) if one[0].signs_from <= now), self._signing[0])
+        signer = next((signer for signer in reversed(self._signers) if signer.signs_from <= now), self._signers[0])
         claims = {
             "iss": self._issuer,
             "aud": self._audience,
@@ -117,7 +126,7 @@ class AccessTokens:
             **({"second_step_at": second_step_at} if second_step_at else {}),
             **({"second_step_again": True} if asks_again else {}),
         }
-        return jwt.encode(claims, jwt.Key.load(key.private, jwk["alg"]), headers={"kid": jwk["kid"]})
+        return jwt.encode(claims, signer.key, headers={"kid": signer.kid})
 
     def read(self, token: str) -> Bearer:
         """Raises Refused(InvalidToken)."""
