@@ -45,6 +45,8 @@ python:
 	@sh scripts/restore-links.sh
 	@[ "$$(uname -s)" = Linux ] || [ -z "$(filter up demo test,$(MAKECMDGOALS))" ] || \
 		{ echo "The servers need Linux: use a virtual machine or, on Windows, WSL" >&2; exit 1; }
+	@[ ! -x $(BIN)/pip ] || $(BIN)/python -c 'import sys; sys.exit(sys.version_info < (3, 15))' || \
+		{ echo "$(VENV) has no Python 3.15 or newer: run make clean, and try again" >&2; exit 1; }
 	@[ -x $(BIN)/pip ] || $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 15))' || \
 		{ echo "Python 3.15 or newer is needed: set PYTHON, for example make PYTHON=python3.15" >&2; exit 1; }
 	@[ -x $(BIN)/pip ] || $(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || \
