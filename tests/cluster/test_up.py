@@ -15,7 +15,6 @@ import time
 import urllib.error
 import urllib.request
 from collections.abc import Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -92,8 +91,7 @@ def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where
             assert all_ended(children)
         finally:
             for child in children:
-                with suppress(ProcessLookupError):
-                    send_signal(child, signal.SIGKILL)
+                send_signal(child, signal.SIGKILL)
                 os.close(child)
     shutil.rmtree(folder / "local")  # Now it is a folder with a real election that `ballot up` knows nothing of.
     host, port = first[0].split(":")

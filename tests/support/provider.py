@@ -21,7 +21,7 @@ from playwright.async_api import Page
 from yarl import URL
 
 from ballot.local.cluster import ClusterNode
-from tests.support.node import ROOT
+from tests.support.node import PROGRAM, ROOT
 from tests.support.waiting import PATIENCE_S
 
 NAME, CLIENT = "Harbour ID", "ballot"
@@ -108,7 +108,7 @@ def _restart(nodes: Sequence[ClusterNode], environments: Sequence[dict[str, str]
 def running_provider(folder: Path) -> Iterator[LocalProvider]:
     if not (ROOT / "node_modules" / "oidc-provider").exists():
         pytest.skip("oidc-provider is missing: npm ci")
-    command = ["node", str(Path(__file__).with_suffix(".mjs"))]
+    command = [PROGRAM, str(Path(__file__).with_suffix(".mjs"))]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
         issuer = process.stdout.readline().strip()

@@ -10,7 +10,7 @@ from contextlib import suppress
 
 import pytest
 
-from tests.support.node import ROOT
+from tests.support.node import PROGRAM, ROOT
 from tests.web.polls import Polls
 
 FIREFOX = shutil.which("firefox-esr") or shutil.which("firefox") or ""
@@ -22,7 +22,7 @@ RECORDED = "Your vote is recorded"
 @pytest.mark.skipif(not FIREFOX, reason="there is no Firefox here: on Debian, apt-get install firefox-esr")
 async def test_a_voter_votes_in_firefox_and_it_keeps_the_receipt(polls: Polls, tmp_path) -> None:
     email = next(polls.emails)
-    command = ["node", "tests/web/firefox.mjs", FIREFOX, polls.booth, email]
+    command = [PROGRAM, "tests/web/firefox.mjs", FIREFOX, polls.booth, email]
     environment = {**os.environ, "HOME": str(tmp_path), "LC_ALL": "C.UTF-8"}
     voter = await asyncio.create_subprocess_exec(*command, cwd=ROOT, env=environment, stdin=PIPE, stdout=PIPE)
     try:

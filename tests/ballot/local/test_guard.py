@@ -7,7 +7,6 @@ import socket
 import subprocess
 import sys
 from collections.abc import Sequence
-from contextlib import suppress
 
 import pytest
 
@@ -83,6 +82,5 @@ def test_a_guard_that_somebody_killed_stops_nobody() -> None:
 
 def stop(children: Sequence[int]) -> None:
     for child in children:
-        with suppress(ProcessLookupError):
-            send_signal(child, signal.SIGKILL)
+        send_signal(child, signal.SIGKILL)
         os.close(child)
