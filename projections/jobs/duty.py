@@ -106,7 +106,7 @@ class DueElection(DueWork, frozen=True, kw_only=True):
 
 
 class Duty[R: DueWork](ABC):
-    """One kind of work. It has its own loop, and works on its own connection, so other kinds do not delay it."""
+    """One kind of work. It has its own loop and works on its own connection, so long work delays no other kind."""
 
     name = ""
     row: type[R]
@@ -205,7 +205,10 @@ class Duty[R: DueWork](ABC):
 
     @abstractmethod
     def due(self) -> tuple[LiteralString, Sequence[Any]]:
-        """The query for elections that need this work. `applied` must be the index at that moment."""
+        """Returns the query for elections that need this work. `applied` must be the index at that moment.
+
+        It must be quick, because idle duties take turns on one connection.
+        """
 
     @abstractmethod
     async def work(self, connection: Connection, election: R) -> None:
