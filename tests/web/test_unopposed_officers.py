@@ -124,7 +124,18 @@ async def test_open_minutes_follow_a_ruling_after_the_end(club, console):
         await expect(decisions).to_contain_text(f"{ADA} declined.")
 
 
-async def test_a_previewed_ruling_does_not_pass_to_a_candidate_who_replaced_its_subject(club, console):
+async def test_open_minutes_say_that_another_device_has_ended_the_meeting(club, console):
+    meeting = await meeting_with_officers(club.town)
+    async with console.at(f"{meeting}/minutes") as sue:
+        status = sue.page.locator(".status-line .tag")
+        await expect(status).to_have_text("Under way")
+        await club.town.organiser_account.api.ask("POST", f"/api/meetings/{meeting}/end", {})
+        await expect(status).to_have_text("Ended")
+        await look(sue.page, "minutes-ended-elsewhere")
+
+
+@pytest.mark.parametrize(("office", "name"), [("Secretary", CY), ("Auditor", BO)])
+async def test_a_previewed_ruling_does_not_pass_to_another_candidate_or_office(club, console, office, name):
     meeting = await meeting_with_officers(club.town)
     api = club.town.organiser_account.api
     _, secretary = (await api.ask("GET", f"/api/meetings/{meeting}")).json()["votes"]
@@ -136,15 +147,16 @@ async def test_a_previewed_ruling_does_not_pass_to_a_candidate_who_replaced_its_
         await page.fill("#ruling-reason", "Bo has no time.")
         await press(page, "Show what would change")
         await says(page, "Not recorded yet")
-        replacement = {"text": "Secretary", "if_unopposed": "elected", "candidates": [{"name": CY}]}
+        replacement = {"text": office, "if_unopposed": "elected", "candidates": [{"name": name}]}
         await api.ask("PATCH", path, {"contests": [replacement]})
         await page.wait_for_timeout(5000)  # Long enough for the page to ask for news.
         await press(page, "Record the ruling")
-        await expect(page.locator("#rulings [role=alert]")).to_be_visible()
+        await says(page, "Somebody has changed the decision while this form was open.")
         await expect(page.locator("#ruling-reason")).to_have_value("Bo has no time.")
-        await look(page, "ruling-after-a-replacement")
+        await look(page, f"ruling-after-a-replacement-{office}")
         await page.keyboard.press("Escape")
-        await expect(page.locator(".decisions")).to_contain_text(CY)
+        await expect(page.locator(".decisions")).to_contain_text(office)
+        await expect(page.locator(".decisions")).to_contain_text(name)
         await page.locator(".decisions").get_by_role("button", name="Record who accepts or declines").last.click()
         await expect(page.locator("#rulings [type=submit]")).to_have_text("Show what would change")
     assert not (await api.ask("GET", f"{path}/results")).json().get("rulings")

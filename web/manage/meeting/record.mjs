@@ -77,10 +77,11 @@ export class Screen extends Component {
     let readAt = Date.now();
     const look = async () => {
       const isFresh = this.#record && isWhole(this.#record) && Date.now() - readAt < FRESH_MS;
-      // An open dialog is left alone, since the nodes refuse an outdated ruling.
+      // An open dialog is left alone, since it checks for changes before it records a ruling.
       if (isFresh || this.withoutVote.rulings.dialog.isOpen) return null;
       readAt = Date.now();
       const found = await api.get(path);
+      if (found.meeting.state !== this.desk.meeting?.state) await this.desk.reload();
       await this.withoutVote.load(found.meeting.votes);
       const contents = contentsOf(found);
       if (contents !== printed) await this.minutes.refresh();

@@ -122,8 +122,7 @@ export class Rulings {
       this.#entry = new Form(this.desk, "ruling-", election.id, BLANK);
       this.#isRecorded = false;
     }
-    // Before an opening, an edit can replace an unopposed candidate without a new version of the decision.
-    const version = JSON.stringify([results.decision_version, results.unopposed]);
+    const version = versionOf(results);
     if (isOther || version !== this.#version) this.#preview = null;
     if (!isOther && version !== this.#version) this.#isOutdated = this.dialog.isOpen;
     this.#election = election;
@@ -228,9 +227,21 @@ export class Rulings {
       await this.reload().finally(this.dialog.close);
       this.#isRecorded = true;
     };
-    return this.desk.tryOrReread(this.#preview ? record : preview, this.reload);
+    const step = this.#preview ? record : preview;
+    const stepIfCurrent = async () => {
+      const current = await api.get(`/api/elections/${election}/results`);
+      return versionOf(current) === versionOf(results) ? step() : this.reload();
+    };
+    return this.desk.tryOrReread(results.decision ? step : stepIfCurrent, this.reload);
   }
 }
+
+/**
+ * Identifies what a ruling is about. Before an opening, an edit can change an unopposed position or its candidate
+ * without a new version of the decision.
+ * @param {Results} results
+ */
+const versionOf = (results) => JSON.stringify([results.decision_version, results.unopposed]);
 
 /** Returns the reason that is recorded if none is typed, or "" where the organiser must give one. @param {string} kind */
 const usualReason = (kind) => (kind === "accepted" ? t("rulings.reason.accepted") : "");
