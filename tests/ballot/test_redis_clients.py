@@ -24,12 +24,18 @@ def relay(redis_server):
         yield relay
 
 
+async def end_idle_connections(relay, fault):
+    """Ends the connections, and lets the client's loop poll its sockets, as it does while it is idle."""
+    fault(relay)
+    await asyncio.sleep(0.05)
+
+
 @pytest.mark.parametrize("fault", [TcpRelay.reset, TcpRelay.close])
 def test_idle_connections_that_were_ended_fail_no_command(relay, fault):
     async def ping_before_and_after():
         async with make_redis(f"redis://127.0.0.1:{relay.port}", PATIENCE_S) as redis:
             await asyncio.gather(*(redis.ping() for _ in range(4)))
-            await asyncio.to_thread(fault, relay)
+            await end_idle_connections(relay, fault)
             return await asyncio.gather(*(redis.ping() for _ in range(4)))
 
     assert uvloop.run(ping_before_and_after()) == [True] * 4
@@ -46,7 +52,7 @@ def test_a_reset_at_any_moment_of_a_command_is_an_error_of_redis_and_the_next_on
             relay.reset()
             with suppress(RedisError):
                 await waiting
-            await asyncio.to_thread(relay.reset)
+            await end_idle_connections(relay, TcpRelay.reset)
             return await redis.ping()
 
     assert uvloop.run(reset_meanwhile())
