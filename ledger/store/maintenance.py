@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from typing import Any
 
 from psycopg import AsyncConnection, errors, sql
@@ -40,6 +41,12 @@ async def when_lock_is_free(
                 raise TimeoutError("another session keeps a table locked") from error
             await asyncio.sleep(RETRY_S)
     await connection.execute("reset lock_timeout")
+
+
+async def release_locks(connection: AsyncConnection[Any]) -> None:
+    """Releases the session's advisory locks now. PostgreSQL ends a session only some time after it is closed."""
+    with suppress(errors.OperationalError):  # Another session may have taken over, and ended this one.
+        await connection.execute("select pg_advisory_unlock_all()")
 
 
 async def drop_schema(connection: AsyncConnection[Any], schema: str, patience_s: float) -> None:

@@ -25,6 +25,7 @@ from .maintenance import (
     SCRUB_LOCK,
     SPARE_BYTES,
     drop_schema,
+    release_locks,
     when_lock_is_free,
 )
 from .rewrite import SCRATCH_SCHEMA, rewrite
@@ -125,6 +126,7 @@ async def purge(dsn: str, tables: Sequence[str], disk: Path) -> list[str]:
             await _retire_wal(server)
         for table, index in pending.items():
             await connection.execute("update ledger_cleared set purged_at = %s where name = %s", (index, table))
+        await release_locks(connection)
     return list(pending)
 
 

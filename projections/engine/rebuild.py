@@ -30,6 +30,7 @@ from ...ledger.store.maintenance import (
     SCRUB_LOCK,
     SPARE_BYTES,
     drop_schema,
+    release_locks,
     when_lock_is_free,
 )
 from ...ledger.store.rewrite import SCRATCH_SCHEMA
@@ -130,6 +131,7 @@ class Rebuild:
             try:
                 await rebuild._create_tables()
                 yield rebuild
+                await release_locks(connection)
             except DiskFull as error:
                 await drop_schema(connection, REBUILD_SCHEMA, PATIENCE_S)
                 raise RebuildError(DISK_FULL) from error

@@ -2,11 +2,13 @@
 
 import asyncio
 import subprocess
+from contextlib import AsyncExitStack
 from pathlib import Path
 from tempfile import gettempdir
 from types import SimpleNamespace
 
 import pytest
+from psycopg import AsyncConnection
 
 from ballot.host.dumps import dump_command
 from ballot.ledger.store.purge import purge
@@ -185,6 +187,22 @@ async def test_a_pass_does_not_begin_during_a_rebuild_or_without_room(dsn, monke
     monkeypatch.setattr("shutil.disk_usage", lambda _: SimpleNamespace(free=3_500_000))
     with pytest.raises(ScrubPostponed, match="free disk space"):
         await scrub(dsn)
+
+
+@pytest.mark.parametrize("work", ["purge", "rebuild"])
+async def test_a_pass_can_begin_before_the_session_of_a_finished_purge_or_rebuild_ends(dsn, monkeypatch, work):
+    await run_node(dsn, one_election())
+    await execute(dsn, "delete from ledger_cleared; insert into ledger_cleared values ('casts', 5)")
+    close = AsyncConnection.close
+    async with AsyncExitStack() as sessions:
+
+        async def close_later(connection):
+            sessions.push_async_callback(close, connection)
+
+        with monkeypatch.context() as patch:
+            patch.setattr(AsyncConnection, "close", close_later)
+            assert await (purge(dsn, ["casts"], DISK) if work == "purge" else rebuild(dsn, VAULT, quietly))
+        assert (await scrub(dsn)).findings == []
 
 
 async def test_tables_that_a_newer_version_has_migrated_are_not_judged(dsn):
