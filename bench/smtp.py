@@ -4,7 +4,8 @@ import asyncio
 import re
 import time
 from collections import deque
-from collections.abc import Callable
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
 from typing import cast
 
 Take = Callable[[str, bytes], None]
@@ -68,5 +69,12 @@ class Sink(asyncio.Protocol):
         return _ANSWERS.get(verb, b"250 ok")
 
 
-async def serve(take: Take, port: int, limit: RateLimit | None = None) -> asyncio.Server:
-    return await asyncio.get_running_loop().create_server(lambda: Sink(take, limit), "127.0.0.1", port)
+@asynccontextmanager
+async def serve(take: Take, port: int, limit: RateLimit | None = None) -> AsyncIterator[None]:
+    """Receives mail until the block ends, and then disconnects the senders, who may have more to send."""
+    server = await asyncio.get_running_loop().create_server(lambda: Sink(take, limit), "127.0.0.1", port)
+    try:
+        yield
+    finally:
+        server.close()
+        server.abort_clients()

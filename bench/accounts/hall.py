@@ -54,7 +54,7 @@ class Hall:
 
 async def run(cluster: Cluster, port: int, count: int) -> list[Row]:
     hall, people = Hall(), [f"member{number}@example.org" for number in range(2 * count)]
-    async with await smtp.serve(hall.post, port), Connections([cluster.nodes[0].url], patience_s=PATIENCE_S) as line:
+    async with smtp.serve(hall.post, port), Connections([cluster.nodes[0].url], patience_s=PATIENCE_S) as line:
         organiser = Organiser((await hall.sign_in(line, ORGANISER)).api)
         await cluster.grant(ORGANISER, "organiser")
         election = await organiser.draft("The meeting", [Question("Shall we?", "plurality", ["Yes", "No"], 1)])

@@ -141,7 +141,7 @@ class Town:
         """The mail server runs, and the organiser is signed in."""
         urls = [node.url for node in self.cluster.nodes]
         async with (
-            await smtp.serve(self._post, self._mail_port),
+            smtp.serve(self._post, self._mail_port),
             Connections(urls) as line,  # With the time limits that people's own programs have.
         ):
             account = Account(Api(line), ORGANISER, PASSWORD, lambda _: self._codes.get())

@@ -49,7 +49,7 @@ def members(count: int) -> list[RollMember]:
 
 async def run(cluster: Cluster, port: int, voters: int) -> list[Row]:
     boxes = Mailboxes()
-    async with await smtp.serve(boxes.take, port), Connections([cluster.nodes[0].url]) as line:
+    async with smtp.serve(boxes.take, port), Connections([cluster.nodes[0].url]) as line:
         account = Account(Api(line), ORGANISER, "", boxes.code)
         await account.sign_in()
         await cluster.grant(ORGANISER, "organiser")

@@ -86,4 +86,4 @@ async def _subscribed(api: Api, path: str, count: int) -> AsyncIterator[None]:
 
 def _summary(pairs: list[dict[str, float]], name: str, effects: list[float]) -> Row:
     rows = [pair | {name: effect} for pair, effect in zip(pairs, effects, strict=True)]
-    return {**medians(rows), "lowest": min(effects), "highest": max(effects)}
+    return {"pairs": len(pairs), **medians(rows), "lowest": min(effects), "highest": max(effects)}

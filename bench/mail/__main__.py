@@ -44,7 +44,7 @@ class Mailboxes:
 
 async def run(cluster: Cluster, port: int, voters: int) -> Row:
     boxes, limit = Mailboxes(), smtp.RateLimit(RATE)
-    async with await smtp.serve(boxes.take, port, limit), Connections([cluster.nodes[0].url]) as line:
+    async with smtp.serve(boxes.take, port, limit), Connections([cluster.nodes[0].url]) as line:
         account = Account(Api(line), ORGANISER, "", boxes.code)
         await account.sign_in()
         await cluster.grant(ORGANISER, "organiser")
