@@ -58,6 +58,9 @@ class RulingBody(Input, frozen=True):
     new_vote: Annotated[bool, doc("The seat waits for a further round, and is not filled by the rules.")] = False
     reason: RulingReason = ""
     decision_version: SeenDecision = None
+    version: Annotated[
+        Version | None, doc("That of the draft as read. A ruling that would fix another version is refused.")
+    ] = None
 
     @property
     def ruling(self) -> Ruling:
@@ -129,7 +132,7 @@ async def make_ruling(
     if not row.eid:
         if is_new:
             await unopposed.previewed(services, row, ruling, body.decision_version)
-        amendment = unopposed.fixing(await services.ask(read_sources, services.private, row), election, user)
+        amendment = await unopposed.fixing_version(services, user, election, body.version)
         entry = await services.record(c.RuleOnUnopposed(**fields, version=body.decision_version, amendment=amendment))
     else:
         if is_new:

@@ -35,6 +35,17 @@ def fixing(sources: BallotSources, election: bytes, user: bytes) -> c.AmendElect
     )
 
 
+async def fixing_version(
+    services: Services, user: bytes, election: bytes, version: int | None
+) -> c.AmendElection | None:
+    """Returns the amendment of `fixing`, which the leader takes only for this version of the draft. Raises Refused."""
+    row = await services.ask(own_election, election, user)
+    if version is not None:
+        row = await at_least_version(services, row, version)
+    amendment = fixing(await services.ask(read_sources, services.private, row), election, user)
+    return replace(amendment, version=version) if amendment and version is not None else amendment
+
+
 async def record_unopposed(services: Services, user: bytes, meeting: ElectionRow) -> None:
     """Fixes whom the votes without a question elect, when their meeting ends."""
     sources = await services.ask(read_sources, services.private, meeting)
@@ -69,16 +80,11 @@ async def _settle(
     """Records a command that takes the amendment which fixes this version of the draft, or else the newest."""
 
     async def attempt() -> None:
-        sources = await services.ask(read_sources, services.private, await services.ask(own_election, election, user))
-        amendment = fixing(sources, election, user)
-        if amendment and version is not None:
-            amendment = replace(amendment, version=version)
-        await services.record(command_with(amendment))
+        await services.record(command_with(await fixing_version(services, user, election, version)))
 
     if version is None:
         await on_newest_draft(services, attempt)
     else:
-        await at_least_version(services, await services.ask(own_election, election, user), version)
         await attempt()
 
 

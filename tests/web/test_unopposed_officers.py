@@ -162,6 +162,58 @@ async def test_a_previewed_ruling_does_not_pass_to_another_candidate_or_office(c
     assert not (await api.ask("GET", f"{path}/results")).json().get("rulings")
 
 
+async def preview_acceptance(page):
+    await page.locator(".decisions").get_by_role("button", name="Record who accepts or declines").last.click()
+    await press(page, "Show what would change")
+    await says(page, "Not recorded yet")
+
+
+async def test_a_ruling_on_its_way_does_not_pass_to_a_renamed_office(club, console):
+    meeting = await meeting_with_officers(club.town)
+    api = club.town.organiser_account.api
+    _, secretary = (await api.ask("GET", f"/api/meetings/{meeting}")).json()["votes"]
+    path = f"/api/elections/{secretary['id']}"
+
+    async def rename_first(route):
+        renamed = {"text": "Auditor", "if_unopposed": "elected", "candidates": [{"name": BO}]}
+        await api.ask("PATCH", path, {"contests": [renamed]})
+        await route.continue_()
+
+    async with console.at(f"{meeting}/minutes") as sue:
+        page = sue.page
+        await preview_acceptance(page)
+        await page.route("**/rulings", rename_first, times=1)
+        await press(page, "Record the ruling")
+        await expect(page.locator("#rulings")).to_contain_text("Auditor")
+        assert not (await api.ask("GET", f"{path}/results")).json().get("rulings")
+        await look(page, "ruling-after-a-rename")
+        await press(page, "Show what would change")
+        await press(page, "Record the ruling")
+        await says(page, "The ruling is recorded.")
+
+
+async def test_open_minutes_go_on_following_after_a_dialog_has_lost_its_subject(club, console):
+    meeting = await meeting_with_officers(club.town)
+    api = club.town.organiser_account.api
+    treasurer, secretary = (await api.ask("GET", f"/api/meetings/{meeting}")).json()["votes"]
+
+    async def list_for(vote, office, *names):
+        position = {"text": office, "if_unopposed": "elected", "candidates": [{"name": name} for name in names]}
+        await api.ask("PATCH", f"/api/elections/{vote['id']}", {"contests": [position]})
+
+    async with console.at(f"{meeting}/minutes") as sue:
+        page = sue.page
+        decisions = page.locator(".decisions")
+        await preview_acceptance(page)
+        await list_for(secretary, "Secretary", BO, CY)
+        await press(page, "Record the ruling")
+        await expect(decisions).not_to_contain_text(BO)
+        await list_for(secretary, "Secretary", BO)
+        await expect(decisions).to_contain_text(BO)
+        await list_for(treasurer, "Treasurer", CY)
+        await expect(decisions).to_contain_text(CY)
+
+
 async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(club, console):
     def draft(name):
         return {"contests": [{"text": "Secretary", "if_unopposed": "elected", "candidates": [{"name": name}]}]}

@@ -86,6 +86,20 @@ async def test_with_codes_each_step_of_a_show_of_hands_has_its_order(town, commi
         assert (shown["awaits_paper"], shown["on_paper"], shown["orders"]["number"]) == (True, 2, 3)
 
 
+async def test_a_first_ruling_fixes_only_the_draft_that_was_read(committee):
+    vote = await committee.add_vote(await committee.meeting(), contests=[contest("Chair", "Ada", unopposed=True)])
+    stale = (await vote.get())["version"]
+    version = (await vote.patch(contests=[contest("Auditor", "Ada", unopposed=True)]))["version"]
+    ruling = {"candidates": ["Ada"], "reason": "In the hall."}
+    for wrong in (stale, version + 1):
+        assert (
+            await refused(vote.post("/rulings", kind="accepted", version=wrong, **ruling))
+        ).refusal == "DraftChanged"
+    for kind in ("accepted", "resigned"):
+        results = await vote.post("/rulings", kind=kind, version=version, **ruling)
+    assert [recorded["kind"] for recorded in results["rulings"]] == ["accepted", "resigned"]
+
+
 async def test_a_declaration_fixes_the_names_that_were_read_and_shows_them(committee):
     meeting = await committee.meeting()
     vote = await committee.add_vote(meeting, contests=[contest("Chair", "Ida", unopposed=True)])

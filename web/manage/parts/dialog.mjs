@@ -14,7 +14,7 @@ export class Dialog {
 
   /** A screen that stops drawing the dialog closes it without an event. */
   get isOpen() {
-    return this.desk.dialog === this && Boolean(document.getElementById(this.id));
+    return this.desk.dialog === this && Boolean(document.getElementById(this.id)?.hasAttribute("open"));
   }
 
   open = () => {

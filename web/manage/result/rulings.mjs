@@ -143,9 +143,10 @@ export class Rulings {
     const { contest, kind } = this.#selection(results);
     /** @type {[string, string][]} */
     const titles = contestsWithRulings(results).map(({ id, text }) => [id, text]);
+    const office = results.decision ? nothing : html`<p><strong>${asWritten(contest.text)}</strong></p>`;
     return html`${this.#isOutdated && !this.desk.problem ? notice({ kind: "warn", text: t("rulings.outdated") }) : nothing}
-      ${results.decision ? nothing : html`<p class="hint">${t("cause.result_final")}</p>`}
-      ${titles.length > 1 ? this.#select("question", "question", contest.id, titles) : nothing}
+      ${results.decision ? nothing : html`<p class="soft">${t("cause.result_final")}</p>`}
+      ${titles.length > 1 ? this.#select("question", "question", contest.id, titles) : office}
       ${this.#form(results, contest.rulings, kind)}`;
   }
 
@@ -219,9 +220,10 @@ export class Rulings {
     const body = { ...fields, ...answers, decision_version: results.decision_version };
     const path = `/api/elections/${election}/${route}`;
     const preview = async () => this.#change({}, differences(results, await api.post(`${path}/preview`, body)));
-    const record = async () => {
+    /** Records the ruling. Before an opening, it has no order and names the draft's version. @param {number} [version] */
+    const record = async (version) => {
       if (results.decision) await act(this.desk, route, { ...body, reason }, { ...this.#election, id: election });
-      else await api.post(path, { ...body, reason }); // No order comes before an opening.
+      else await api.post(path, { ...body, reason, version: kind === "take_back" ? undefined : version });
       this.#entry.clear();
       this.#preview = null;
       await this.reload().finally(this.dialog.close);
@@ -229,8 +231,10 @@ export class Rulings {
     };
     const step = this.#preview ? record : preview;
     const stepIfCurrent = async () => {
+      // The version is read first, so the leader refuses any edit that the comparison comes too early to see.
+      const { version } = await api.get(`/api/elections/${election}`);
       const current = await api.get(`/api/elections/${election}/results`);
-      return versionOf(current) === versionOf(results) ? step() : this.reload();
+      return versionOf(current) === versionOf(results) ? step(version) : this.reload();
     };
     return this.desk.tryOrReread(results.decision ? step : stepIfCurrent, this.reload);
   }
