@@ -59,7 +59,7 @@ class RulingBody(Input, frozen=True):
     reason: RulingReason = ""
     decision_version: SeenDecision = None
     version: Annotated[
-        Version | None, doc("That of the draft as read. A ruling that would fix another version is refused.")
+        Version | None, doc("That of the draft as read. Before an opening, refused if it has changed.")
     ] = None
 
     @property
@@ -132,7 +132,7 @@ async def make_ruling(
     if not row.eid:
         if is_new:
             await unopposed.previewed(services, row, ruling, body.decision_version)
-        amendment = await unopposed.fixing_version(services, user, election, body.version)
+        amendment = await unopposed.fixing_for_ruling(services, user, row, body.version if is_new else None)
         entry = await services.record(c.RuleOnUnopposed(**fields, version=body.decision_version, amendment=amendment))
     else:
         if is_new:

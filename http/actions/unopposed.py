@@ -35,15 +35,19 @@ def fixing(sources: BallotSources, election: bytes, user: bytes) -> c.AmendElect
     )
 
 
-async def fixing_version(
-    services: Services, user: bytes, election: bytes, version: int | None
+async def fixing_for_ruling(
+    services: Services, user: bytes, row: ElectionRow, version: int | None
 ) -> c.AmendElection | None:
-    """Returns the amendment of `fixing`, which the leader takes only for this version of the draft. Raises Refused."""
-    row = await services.ask(own_election, election, user)
+    """Returns the amendment of `fixing`. Raises Refused if the draft has another `version`.
+
+    No later edit slips through: the leader checks the amendment's version, and a draft that needs none is final.
+    """
     if version is not None:
         row = await at_least_version(services, row, version)
-    amendment = fixing(await services.ask(read_sources, services.private, row), election, user)
-    return replace(amendment, version=version) if amendment and version is not None else amendment
+    sources = await services.ask(read_sources, services.private, row)
+    if version not in (None, sources.drafts[row.election].version):
+        raise Refused("DraftChanged", "the draft has changed: read it again")
+    return fixing(sources, row.election, user)
 
 
 async def record_unopposed(services: Services, user: bytes, meeting: ElectionRow) -> None:
@@ -80,11 +84,16 @@ async def _settle(
     """Records a command that takes the amendment which fixes this version of the draft, or else the newest."""
 
     async def attempt() -> None:
-        await services.record(command_with(await fixing_version(services, user, election, version)))
+        sources = await services.ask(read_sources, services.private, await services.ask(own_election, election, user))
+        amendment = fixing(sources, election, user)
+        if amendment and version is not None:
+            amendment = replace(amendment, version=version)
+        await services.record(command_with(amendment))
 
     if version is None:
         await on_newest_draft(services, attempt)
     else:
+        await at_least_version(services, await services.ask(own_election, election, user), version)
         await attempt()
 
 

@@ -86,18 +86,22 @@ async def test_with_codes_each_step_of_a_show_of_hands_has_its_order(town, commi
         assert (shown["awaits_paper"], shown["on_paper"], shown["orders"]["number"]) == (True, 2, 3)
 
 
-async def test_a_first_ruling_fixes_only_the_draft_that_was_read(committee):
-    vote = await committee.add_vote(await committee.meeting(), contests=[contest("Chair", "Ada", unopposed=True)])
+@pytest.mark.parametrize("then", ["nothing", "declare", "end"])
+async def test_a_ruling_is_recorded_only_for_the_draft_that_was_read(committee, then):
+    meeting = await committee.meeting()
+    vote = await committee.add_vote(meeting, contests=[contest("Chair", "Ada", unopposed=True)])
     stale = (await vote.get())["version"]
-    version = (await vote.patch(contests=[contest("Auditor", "Ada", unopposed=True)]))["version"]
-    ruling = {"candidates": ["Ada"], "reason": "In the hall."}
+    await vote.patch(contests=[contest("Auditor", "Ada", unopposed=True)])
+    if then == "declare":
+        await vote.post("/declare")
+    elif then == "end":
+        await committee.ask("POST", f"/meetings/{meeting}/end", {})
+    version = (await vote.get())["version"]
+    ruling = {"kind": "accepted", "candidates": ["Ada"], "reason": "In the hall."}
     for wrong in (stale, version + 1):
-        assert (
-            await refused(vote.post("/rulings", kind="accepted", version=wrong, **ruling))
-        ).refusal == "DraftChanged"
-    for kind in ("accepted", "resigned"):
-        results = await vote.post("/rulings", kind=kind, version=version, **ruling)
-    assert [recorded["kind"] for recorded in results["rulings"]] == ["accepted", "resigned"]
+        assert (await refused(vote.post("/rulings", version=wrong, **ruling))).refusal == "DraftChanged"
+    results = await vote.post("/rulings", version=version, **ruling)
+    assert [recorded["kind"] for recorded in results["rulings"]] == ["accepted"]
 
 
 async def test_a_declaration_fixes_the_names_that_were_read_and_shows_them(committee):
