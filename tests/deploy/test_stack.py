@@ -102,13 +102,11 @@ def test_no_password_is_in_an_environment_or_a_command() -> None:
             assert not re.search(r"password=|://[^/@]*:[^/@]*@", str(value)), name
 
 
-def test_every_ballot_variable_of_a_service_is_a_documented_setting_that_the_code_reads() -> None:
+def test_every_ballot_variable_of_a_service_is_a_documented_setting() -> None:
     documented = (ROOT / "docs/reference/settings.md").read_text()
-    code = (ROOT / "ballot" / "node" / "config.py").read_text()
     for name in chain.from_iterable(service.get("environment", {}) for service in SERVICES.values()):
         if name.startswith("BALLOT_"):
             assert f"| `{name}` |" in documented
-            assert re.search(rf'"(BALLOT_)?{name.removeprefix("BALLOT_")}"', code), name
     guide = (ROOT / "docs/run/swarm.md").read_text()
     for name in set(re.findall(r"\$\{(BALLOT_\w+)", TEXT)):
         assert f"`{name}`" in guide, name

@@ -3,6 +3,7 @@
 import os
 import re
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from psycopg.conninfo import conninfo_to_dict
@@ -11,7 +12,6 @@ from ballot.keepalives import POSTGRES_OPTIONS
 from ballot.keys.certificates import pem
 from ballot.keys.make import dump_genesis
 from ballot.ledger.format import rsa
-from ballot.node import config
 from ballot.node.config import ConfigError, Settings, read_settings
 from tests.support.node_settings import COMPLETE, settings
 from tests.world.keys import long_key, node_key
@@ -48,7 +48,9 @@ WRONG = {
     "CLOCK_OFFSET_US": ["1.5"],
     "LOG_LEVEL": ["loud"],
     "ACCEPT_RECOVERY": ["yes", "a" * 63, "a" * 66, "g" * 64, f"{'a' * 64};{'b' * 64}"],
-    "MUTEX": ["yes"],
+    "MUTEX": ["yes", "2"],
+    "MEMBERS_ONLY": [""],
+    "MAIL_PER_DAY": ["2.000", "2,000", "-1"],
     "WITNESSES": ["witness.example/w1"],
 }
 
@@ -59,12 +61,25 @@ def test_a_setting_that_makes_no_sense_is_named(name: str, value: str) -> None:
         settings(**{name: value})
 
 
+@pytest.mark.parametrize(
+    ("name", "value", "cause"),
+    [("WORKERS", "two", "a whole number .* not 'two'"), ("ELECTION_MS", "99", ">= 100"), ("MUTEX", "on", "1 or 0")],
+)
+def test_a_refusal_gives_its_cause(name: str, value: str, cause: str) -> None:
+    with pytest.raises(ConfigError, match=f"^BALLOT_{name}: .*{cause}"):
+        settings(**{name: value})
+
+
+def test_an_empty_variable_leaves_the_default() -> None:
+    assert settings(WORKERS="", LISTEN="", MAIL_RATE="", MAILBOX="") == settings()
+
+
 def test_the_manual_has_every_setting_with_its_default():
     page = (Path(__file__).parents[3] / "docs/reference/settings.md").read_text()
     defaults = dict(re.findall(r"^\| `BALLOT_(\w+)` \| (.*?) \|", page, re.MULTILINE))
-    names = re.findall(
-        r'(?:"BALLOT_|number\("(?!BALLOT_)|_required\(env, ")([A-Z_]+)"', Path(config.__file__).read_text()
-    )
+    environment = Mock(wraps=COMPLETE | {"BALLOT_OIDC_ISSUER": "https://id.example.org", "BALLOT_OIDC_CLIENT": "ours"})
+    read_settings(environment)
+    names = [call.args[0].removeprefix("BALLOT_") for call in environment.get.call_args_list]
     assert set(defaults) == set(names) - {"LOCAL"}  # Only `ballot up` sets that one.
     values = {name: text.strip("`") for name, text in defaults.items() if re.fullmatch(r"\d+|`[^`]+`", text)}
     assert "WORKERS" in values and settings(**values) == settings()
