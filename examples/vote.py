@@ -142,8 +142,8 @@ def main(email: str, election_id: str, option: str) -> None:
     election = request(f"/elections/{election_id}", token=login["access_token"])
     if election["status"] != "open":
         sys.exit("The election is not open.")
-    eid = urlsafe_b64decode(election["eid"] + "==")
-    definition = json.loads(urlsafe_b64decode(election["definition"] + "=="))
+    eid = urlsafe_b64decode(election["eid"])
+    definition = json.loads(urlsafe_b64decode(election["definition"]))
     [question, *other_questions] = definition["questions"]
     if "scheme" in definition or "numbered" in definition or len(definition["registrars"]) > 1:
         sys.exit("This example needs an election with blind signatures, and without weights or groups.")
