@@ -1,11 +1,32 @@
 // @ts-check
-// Carries the organiser's choices over an edit of a pasted list, whose rows may then have other numbers.
+// Edits of a pasted list: adds an address, and carries the organiser's choices over to rows that have other numbers.
+
+import { readGrid } from "./grid.mjs";
 
 /**
- * @import { Choices } from "./check.mjs"
+ * @import { CheckedList, Choices } from "./check.mjs"
  * @import { Grid } from "./grid.mjs"
  * @import { Answers } from "./outcomes.mjs"
+ * @import { Use } from "./uses.mjs"
  */
+
+const TWO_ADDRESSES = /@.*[,;].*@/;
+
+/** @param {Grid} grid */
+const headingsOf = ({ columns }) => JSON.stringify(columns.map(({ heading }) => heading));
+
+/**
+ * Returns the choices whose columns and rows are still in the edited text, and whether any other was lost.
+ * @param {Choices} choices @param {Grid} oldGrid @param {string} newText @returns {{choices: Choices, hasLoss: boolean}}
+ */
+export function choicesAfterEdit(choices, oldGrid, newText) {
+  const { columns, decimal, values, headingLine, isEveryAddress } = choices;
+  const layout = { columns, decimal, values, headingLine, isEveryAddress };
+  const newGrid = readGrid(newText, layout);
+  if (headingsOf(oldGrid) !== headingsOf(newGrid)) return { choices: {}, hasLoss: true };
+  const { answers, hasLoss } = answersAfterEdit(choices, oldGrid, newGrid);
+  return { choices: { ...layout, ...answers }, hasLoss };
+}
 
 /** Maps the line of each row to its line in the edited list, if its text is still there. @param {Grid} before @param {Grid} after */
 function newLines(before, after) {
@@ -23,7 +44,7 @@ function newLines(before, after) {
  * @param {Answers} choices @param {Grid} before @param {Grid} after
  * @returns {{answers: Answers, hasLoss: boolean}}
  */
-export function answersAfterEdit({ answers = {}, ticks = {}, addresses = {} }, before, after) {
+function answersAfterEdit({ answers = {}, ticks = {}, addresses = {} }, before, after) {
   if (![answers, ticks, addresses].some(hasAny)) return { answers: {}, hasLoss: false };
   const lines = newLines(before, after);
   if (2 * [...lines.values()].filter(Boolean).length < lines.size) return { answers: {}, hasLoss: true };
@@ -45,3 +66,24 @@ export function answersAfterEdit({ answers = {}, ticks = {}, addresses = {} }, b
 
 /** @param {Choices | object} choices */
 export const hasAny = (choices) => Object.values(choices).some((choice) => choice !== undefined);
+
+/**
+ * Adds an address to a list, in the form that the others have.
+ * @param {string} text @param {CheckedList} result The check of that text. @param {string} email
+ */
+export function withAddress(text, result, email) {
+  const lines = text.trimEnd();
+  if (!result.grid.isRecipients) return `${lines}\n${tableRow(result, email)}`;
+  const lastLine = lines.slice(lines.lastIndexOf("\n") + 1);
+  return lines + (TWO_ADDRESSES.test(lastLine) ? ", " : "\n") + email;
+}
+
+/** Writes a row that gives this address one vote. @param {CheckedList} result @param {string} email */
+function tableRow({ grid, uses, values }, email) {
+  const separator = ["\t", ";", "|"].find((sign) => grid.rows[0].text.includes(sign)) ?? ",";
+  const mark = [...(values?.values() ?? [])].find(({ givesVote }) => givesVote);
+  /** @type {Partial<Record<Use, string>>} */
+  const cellOfUse = { email, weight: "1", eligible: mark?.text };
+  const width = grid.columns.at(-1)?.number ?? 1;
+  return Array.from({ length: width }, (_, place) => cellOfUse[uses[place + 1]]).join(separator);
+}
