@@ -1,6 +1,6 @@
 # One image for everything a node runs: `ballot serve`, `ballot migrate`, the operator's commands.
 #
-#   docker build -t ballot-ledger:0.9.0 .
+#   docker build -t ballot-ledger:0.10.0 .
 #
 # PYTHON_IMAGE may name a digest (python:3.15-slim-trixie@sha256:...). To build without a network, add
 # --build-arg PIP_NO_INDEX=1, and download the packages beforehand with the image's version of Python:
@@ -10,7 +10,7 @@
 #
 # For the compiled build, run `make wheels` on the same Debian and Python, and name the wheel:
 #
-#   docker build --build-arg PACKAGE="$(ls wheels/ballot_ledger-*-cp3*.whl)" -t ballot-ledger:0.9.0-compiled .
+#   docker build --build-arg PACKAGE="$(ls wheels/ballot_ledger-*-cp3*.whl)" -t ballot-ledger:0.10.0-compiled .
 ARG PYTHON_IMAGE=python:3.15-slim-trixie
 
 FROM ${PYTHON_IMAGE} AS build

@@ -66,7 +66,7 @@ x-host3: &host3 {constraints: ["node.labels.ballot == ${BALLOT_HOST_3:-3}"]}
 
 x-ledger: &ledger
   <<: *hardened
-  image: ${BALLOT_IMAGE:-ballot-ledger:0.9.0}
+  image: ${BALLOT_IMAGE:-ballot-ledger:0.10.0}
   # To drain HTTP (10 s), hand leadership over (1 s) and end both processes.
   stop_grace_period: 30s
 

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Brings a changed image, secret, setting or swarm-stack.yml to a running stack, one node after the other:
 #
-#   BALLOT_IMAGE=registry.example.org/ballot-ledger:0.9.0 deploy/roll.sh [STACK]
+#   BALLOT_IMAGE=registry.example.org/ballot-ledger:0.10.0 deploy/roll.sh [STACK]
 #
 # with the same BALLOT_ variables as for `docker stack deploy`. Each node in swarm-stack.yml gets its PostgreSQL, its
 # migrations and its ledger service, in this order; a service that has not changed keeps running. The next node's turn

@@ -47,7 +47,7 @@ class Trustees(Routes):
     )
     async def withdraw_trustee(self, req: Request, user: bytes, election: bytes, body: WithdrawBody) -> InvitedList:
         """Take an invitation back, and the key with it."""
-        return await trustees.withdraw_trustee(self._services, derive_id(req, user), user, election, body)
+        return await trustees.withdraw_trustee(self._services, derive_id(req, user), user, election, body.email)
 
     @route(f"POST {ELECTION}/trustees/remind", "organiser", "NotPublished", status=202, limited=True)
     async def remind_trustees(self, resp: Response, user: bytes, election: bytes, body: Nothing) -> RemindedList:

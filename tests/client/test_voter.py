@@ -12,6 +12,7 @@ from ballot.client.voter import NotReady
 from ballot.client.wallet import decode_secrets
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64
+from ballot.schemes.blind.client.ballot import context_of
 from ballot.schemes.blind.voting.ballot import parse_ballot, verify_credential, verify_signature
 from ballot.schemes.blind.voting.definition import Registrar, pad_length
 from ballot.schemes.blind.voting.envelope import open_with_keys
@@ -39,7 +40,7 @@ async def test_a_vote_is_recorded_and_can_be_opened_and_counted(scene: Scene) ->
     ballot = parse_ballot(body)
     verify_signature(ballot)
     verify_credential(modulus("registrar"), ballot.eid, ballot.bpk, ballot.prefix, ballot.credential)
-    opened = open_with_keys(election.context(ballot.bpk), ballot.envelope, {1: key("trustee")})
+    opened = open_with_keys(context_of(election, ballot.bpk), ballot.envelope, {1: key("trustee")})
     assert decode_choice([QUESTION], opened.choice) == ANSWERS
 
 
@@ -170,7 +171,7 @@ async def test_a_written_name_is_sealed_in_its_normal_form(scene: Scene) -> None
     scene.cluster.open()
     election = await scene.ready()
     ballot = parse_ballot(scene.voter.fill_in(election, [["Jane  DOE", 0]]))
-    choice = open_with_keys(election.context(ballot.bpk), ballot.envelope, {1: key("trustee")}).choice
+    choice = open_with_keys(context_of(election, ballot.bpk), ballot.envelope, {1: key("trustee")}).choice
     assert decode_choice([asked], choice) == [["jane doe", 0]]
 
 

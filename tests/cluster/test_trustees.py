@@ -11,7 +11,7 @@ from click.testing import CliRunner
 
 from ballot.cli import main
 from ballot.ledger.format import rsa
-from ballot.ledger.format.base64url import b64, unb64
+from ballot.ledger.format.base64url import b64
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.schemes.blind.commands import trustee_key
 from ballot.schemes.blind.voting.trustee import enrolment_message
@@ -163,6 +163,3 @@ async def test_what_is_wrong_with_an_enrolment_is_named(town: Town) -> None:
         assert await refusal(town.organiser.invite_trustee(other, "x@example.org", name)) == "BadDefinition"
     assert (await town.organiser.withdraw_trustee(other, tess.email))["invited"] == []
     assert await enrolling() == "UnknownElection"
-    [again] = (await town.organiser.invite_trustee(other, tess.email, "Tess"))["invited"]
-    assert await refusal(town.organiser.withdraw_trustee(other, tess.id)) == "UnknownTrustee", "the account's id"
-    assert (await town.organiser.withdraw_trustee(other, user=unb64(again["trustee"]["user"])))["invited"] == []

@@ -9,8 +9,8 @@ from ballot.reports.catalogue import catalogue
 from ballot.reports.record import record_of_count
 from ballot.reports.statements import statements_of
 from ballot.reports.statements.decision import explanations, verdict_statement
-from ballot.reports.statements.model import only
-from ballot.reports.wording import lines_of
+from ballot.reports.statements.model import headline, only
+from ballot.reports.wording import lines_of, worded
 from tests.support import node
 
 
@@ -21,6 +21,15 @@ def record_of(question, result, **facts):
 def sentences(record, *kinds, language="en"):
     """The statements about the first question that have one of these roles or topics."""
     return lines_of(catalogue(language), only(statements_of(record, 0), *kinds))
+
+
+def headline_of(question, result):
+    return worded(catalogue("en"), headline(statements_of(record_of(question, result), 0)))
+
+
+def text_of(question, result):
+    """Joins all statements about a question, in English."""
+    return " ".join(lines_of(catalogue("en"), statements_of(record_of(question, result), 0)))
 
 
 def decision_sentences(words, question, decision, rounds=()):

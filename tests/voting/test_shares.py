@@ -8,13 +8,12 @@ from ballot.schemes.blind.voting import registrars
 from ballot.schemes.blind.voting.ballot import parse_ballot
 from ballot.voting.counting import NO_SEED, Tally
 from ballot.voting.counting.conditions import electorates
-from ballot.voting.counting.outcome import outcome_of
-from ballot.voting.counting.words import headline
 from ballot.voting.definitions.question import DefinitionError, Question
 from ballot.voting.election.preparing import check_voters
 from ballot.voting.franchise import Franchise, exposed
 from ballot.voting.weight import in_units, joined, normal_weight, split
 from tests.support.attacks.shares import FRANCHISES, shares_log
+from tests.support.statements import headline_of, text_of
 
 ROOF = Question("Roof?", "motion", ["Yes", "No"], 1, {"of": "roll"})
 
@@ -30,16 +29,14 @@ def test_a_weight_that_cannot_be_counted_is_refused(text):
         normal_weight(Decimal(text))
 
 
-@pytest.mark.parametrize(
-    ("yes", "verdict"),
-    [("500", "Not carried. Votes \N{EN DASH} Yes: 500 "), ("500.001", "Carried. Votes \N{EN DASH} Yes: 500.001")],
-)
+@pytest.mark.parametrize(("yes", "verdict"), [("500", "Not carried."), ("500.001", "Carried.")])
 def test_a_thousandth_of_a_share_decides(yes, verdict):
     voters = {Franchise(Decimal(yes)): 1, Franchise(1000 - Decimal(yes), "absent"): 1}
     tally = Tally([ROOF], 3)
     tally.add([[0]], in_units(Decimal(yes), 3))
     [result] = tally.results(NO_SEED, electorates(voters, 3))
-    assert headline(ROOF, outcome_of(ROOF, result)).startswith(verdict)
+    assert headline_of(ROOF, result) == verdict
+    assert f"Yes: {yes} " in text_of(ROOF, result)
 
 
 def test_a_quorum_must_be_within_reach_of_those_entitled():

@@ -68,13 +68,6 @@ def rules_among(question: Question, standing: set[str], seats: int, seated: Set[
     }
 
 
-def still_standing(questions: Sequence[Question], held: Sequence[Question], withdrawn: Withdrawn) -> list[Question]:
-    """The `questions` of a repeat or a copy, without the candidates who withdrew from those that were `held`."""
-    names = {number: {held[number].candidates[option] for option in options} for number, options in withdrawn.items()}
-    remaining = (without_candidates(question, names.get(number, set())) for number, question in enumerate(questions))
-    return [question for question in remaining if question]
-
-
 def count_without(
     method: Method, question: Question, ballots: Iterable[tuple[Answer, int]], lot: Lot, withdrawn: Set[int]
 ) -> Result:

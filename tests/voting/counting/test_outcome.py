@@ -6,18 +6,18 @@ import msgspec
 import pytest
 
 from ballot.voting.counting.outcome import WrittenName, outcome_of
-from ballot.voting.counting.words import headline, remarks
 from ballot.voting.definitions.question import Question
 from tests.support import node
 from tests.support.counts import letters, papers, question, ranks, tallied
+from tests.support.statements import text_of
 from tests.support.vectors.counts import counts
 
 TREASURER = Question("Treasurer?", "plurality", ["Mira", "Joon"], 1, write_ins=1)
 
 
 def told(asked, ballots):
-    outcome = outcome_of(asked, tallied(asked, ballots))
-    return outcome, " ".join([headline(asked, outcome), *remarks(asked, outcome)])
+    result = tallied(asked, ballots)
+    return outcome_of(asked, result), text_of(asked, result)
 
 
 def test_a_tie_that_an_earlier_round_broke_is_no_lot():

@@ -11,11 +11,11 @@ from ballot.voting.counting import Tally
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.counting.method import seats_of
 from ballot.voting.counting.outcome import outcome_of
-from ballot.voting.counting.words import headline, remarks
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.definitions.question import DefinitionError, Question
 from tests.support import auditing, node
 from tests.support.counts import ELECTING, decided, elections, question, tallied
+from tests.support.statements import headline_of, text_of
 
 NONE = 3
 """The option D."""
@@ -75,12 +75,9 @@ def test_a_runoff_ends_as_soon_as_the_winner_has_the_majority():
 
 def test_the_words_say_why_a_seat_stays_open():
     asked = question("approval", 3, ties="open", seats=2, quorum=5)
-    outcome = outcome_of(asked, decided(asked, "5 A 3 B 3 C"))
-    assert headline(asked, outcome).endswith("is elected. 1 seat stays open. There was a tie.")
-    assert remarks(asked, outcome)[:2] == [
-        "Quorum reached: 11 voted (needed: 5).",
-        "Tied: option 1 and option 2.",
-    ]
+    result = decided(asked, "5 A 3 B 3 C")
+    assert headline_of(asked, result).endswith("is elected. 1 seat stays open. There was a tie.")
+    assert "Quorum reached: 11 voted (needed: 5). Tied: option 1 and option 2." in text_of(asked, result)
 
 
 @pytest.mark.parametrize("method", ELECTING)

@@ -5,12 +5,12 @@ import pytest
 
 from ballot.voting.counting import NO_SEED, Tally
 from ballot.voting.counting.outcome import outcome_of
-from ballot.voting.counting.withdrawal import still_standing
-from ballot.voting.counting.words import headline, remarks
+from ballot.voting.counting.withdrawal import without_candidates
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.definitions.question import About, Question
 from ballot.voting.further_rounds.second_round import second_round
 from tests.support.counts import ELECTING
+from tests.support.statements import headline_of, text_of
 from tests.support.vectors.counts import counts
 
 NAMES = ["Ada", "Bo", "Cy", "Di"]
@@ -30,10 +30,9 @@ def test_votes_for_a_withdrawn_candidate_help_nobody_to_a_majority():
     result = count(question, ballots, 1)
     assert (result["verdict"], result["whole"], result["blank"]) == ("no_majority", 100, 7)
     assert second_round([question], {"questions": [result]})[0].options == ["Ada", "Cy"]
-    assert remarks(question, outcome_of(question, result))[:2] == [
-        "Votes needed to be elected: 51 of 100 (more than half).",
-        "Withdrawn: Bo. Votes for withdrawn candidates only: 40.",
-    ]
+    text = text_of(question, result)
+    assert "Votes needed to be elected: 51 of 100 (more than half)." in text
+    assert "Withdrawn: Bo. Votes for withdrawn candidates only: 40." in text
 
 
 def test_the_other_marks_of_a_ballot_count():
@@ -92,7 +91,7 @@ def test_whoever_withdraws_is_in_no_round_and_no_second_round():
         rounds = [] if outcome.lists else outcome.rounds  # Their votes still count for their list.
         named = {*outcome.winners, *(line.option for entry in rounds for line in entry.standing)}
         assert named.isdisjoint(case["withdrawn"])
-        assert headline(question, outcome) and remarks(question, outcome)
+        assert headline_of(question, result)
         for again in second_round([question], {"questions": [result]}):
             check_questions([again])
             assert {question.candidates[option] for option in case["withdrawn"]}.isdisjoint(again.options)
@@ -102,17 +101,17 @@ def test_a_repeat_leaves_out_whoever_withdrew_and_keeps_what_belongs_to_the_othe
     about = list(map(About, "abcd"))
     board = Question("?", "approval", [*NAMES[:3], "Nobody"], 4, {"seats": 3, "none_of_these": 3}, about=about)
     lone, other = Question("?", "plurality", ["Ada"], 1), Question("?", "plurality", NAMES, 1)
-    held = [board, lone, other]
-    repeated, same = still_standing(held, held, {0: {1}, 1: {0}})
-    assert (repeated.options, repeated.max_choices) == (["Ada", "Cy", "Nobody"], 3) and same == other
+    assert without_candidates(lone, {"Ada"}) is None and without_candidates(other, set()) == other
+    repeated = without_candidates(board, {"Bo"})
+    assert (repeated.options, repeated.max_choices) == (["Ada", "Cy", "Nobody"], 3)
     assert (repeated.rules, repeated.about) == ({"seats": 2, "none_of_these": 2}, list(map(About, "acd")))
     reworded = Question("!", "plurality", ["Cy", "Eve", "Bo"], 1)
-    assert still_standing([reworded], held, {0: {1}})[0].options == ["Cy", "Eve"]
+    assert without_candidates(reworded, {"Bo"}).options == ["Cy", "Eve"]
 
 
 @pytest.mark.parametrize("method", ELECTING)
 @pytest.mark.parametrize("withdrawn", [{0}, {0, 1, 3}])
 def test_what_is_left_of_a_question_can_be_put_on_a_ballot(method, withdrawn):
     grades = ["Good", "Poor"] if method == "majority_judgement" else []
-    held = [Question("?", method, NAMES, 1 if method == "plurality" else 4, grades=grades)]
-    check_questions(still_standing(held, held, {0: withdrawn}))
+    question = Question("?", method, NAMES, 1 if method == "plurality" else 4, grades=grades)
+    check_questions([without_candidates(question, {NAMES[option] for option in withdrawn})])

@@ -7,9 +7,7 @@ from typing import get_args
 
 import pytest
 
-from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.counting.seat_rules import candidates_of
-from ballot.voting.counting.words import headline
 from ballot.voting.definitions.question import Question
 from ballot.voting.further_rounds.second_round import further_round, second_round
 from ballot.voting.seating.decision import decide_election
@@ -23,6 +21,7 @@ from tests.support.decision_properties import (
 )
 from tests.support.decisions import contest, random_contest
 from tests.support.histories import History, random_history, random_list_history
+from tests.support.statements import headline_of
 
 pytestmark = pytest.mark.slow
 
@@ -73,7 +72,7 @@ def test_without_seat_rules_the_winners_of_the_count_are_seated(method):
         gone = result.get("withdrawn", {}).get("options", [])
         standing = [name for option, name in candidates_of(question).items() if option not in gone]
         assert sorted(name for tier in decision.order for name in tier) == standing
-        assert headline(question, outcome_of(question, result))
+        assert headline_of(question, result)
         if decision.verdict not in ("undecided", "no_quorum"):  # Only a decision repeats those.
             tally = {"questions": [result]}
             assert further_round([question], tally, [decision]) == second_round([question], tally)

@@ -36,7 +36,7 @@ export function inverse(a, n) {
   return ((t0 % n) + n) % n;
 }
 
-export const bitLength = (n) =>
+const bitLength = (n) =>
   n ? BigInt(n.toString(16).length - 1) * 4n + BigInt(32 - Math.clz32(Number(topDigit(n)))) : 0n;
 
 const topDigit = (n) => BigInt(`0x${n.toString(16)[0]}`);

@@ -44,7 +44,7 @@ export async function verifyPss(modulus, signature, message) {
 }
 
 /** value^65537 mod n, as long as the modulus. */
-export function publicOperation(modulus, value) {
+function publicOperation(modulus, value) {
   return unsigned(powmod(value, E, toBigInt(modulus)), modulus.length);
 }
 

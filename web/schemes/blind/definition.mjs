@@ -79,7 +79,7 @@ function checkKeys({ trustees, registrars, k }) {
 }
 
 /** The least multiple of 64 bytes that holds the 2-byte length and the longest valid choice. @param {any[]} questions */
-export function padLength(questions) {
+function padLength(questions) {
   const formOf = (/** @type {keyof typeof FORMS} */ method) => FORMS[method];
   const answers = questions.map((question) => longestWithNames(question, formOf(question.method).longest(question)));
   return Math.ceil((2 + encode({ answers }).length) / PAD_STEP) * PAD_STEP;

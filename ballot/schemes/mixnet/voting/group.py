@@ -40,7 +40,6 @@ is_valid_point = sodium.crypto_core_ed25519_is_valid_point
 scalar_add = sodium.crypto_core_ed25519_scalar_add
 scalar_subtract = sodium.crypto_core_ed25519_scalar_sub
 scalar_multiply = sodium.crypto_core_ed25519_scalar_mul
-scalar_negate = sodium.crypto_core_ed25519_scalar_negate
 
 
 def random_scalar() -> Scalar:

@@ -19,13 +19,13 @@ function theNodesWillAttest({ state, event }) {
 }
 
 /** @param {Step<"CountAttested" | "TallyAttested">} step */
-export async function eachNodeAttestsOneCount({ state, event: { eid, node, digest, signature }, election }) {
+async function eachNodeAttestsOneCount({ state, event: { eid, node, digest, signature }, election }) {
   ensure(!election.count.attestations.has(node), "count", "AttestedTwice", `node ${node}`);
   await ensureNodeSigned(state, node, signature, frame("attest", eid, u32(node), digest));
 }
 
 /** @param {Step<"TallyPublished">} step */
-export function theResultIsWhatAMajorityFound({ state, event, election }) {
+function theResultIsWhatAMajorityFound({ state, event, election }) {
   const published = sha256(event.document);
   const finders = [...election.count.attestations.values()].filter(({ digest }) => equal(digest, published)).length;
   const isFound = !election.isAttested || isMajority(state, finders);
@@ -44,7 +44,7 @@ function theVerdictFitsTheDigest({ event, election }) {
 }
 
 /** @param {Step<"CountAttested" | "TallyAttested">} step */
-export function countAttested({ index, event, election }) {
+function countAttested({ index, event, election }) {
   election.count.attestations.set(event.node, { digest: event.digest, index });
 }
 

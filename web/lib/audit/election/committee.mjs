@@ -18,7 +18,7 @@ export function theActorIsAnOrganiser({ event: { actor }, election }) {
 }
 
 /** An objection to every act that says who did it. @param {{event: {by: Uint8Array}, election: Election}} step */
-export function onlyOrganisersAct({ event: { by }, election }) {
+function onlyOrganisersAct({ event: { by }, election }) {
   const isSeated = !by.length || election.isOrganisedBy(by);
   ensure(isSeated, "ballots", "NotOnCommittee", "it was done by somebody who is no organiser");
 }

@@ -47,7 +47,7 @@ export function noteAct({ index, timeUs, event, election }, kind, values) {
 const isMarked = (command) => command?.length === MARK.length + 49 && equal(command.subarray(0, MARK.length), MARK);
 
 /** @param {{index: number, election: Election}} step */
-export function historyBegins({ index, election: { history, roll } }) {
+function historyBegins({ index, election: { history, roll } }) {
   history.from = index;
   history.acts = [];
   history.firstRoll = [...roll.values()];

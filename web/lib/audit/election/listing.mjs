@@ -42,7 +42,7 @@ function isLeafOfVoter({ roll }, leaf) {
 }
 
 /** @param {Part} step */
-export function checkedLeavesAreThoseOfTheRoll(step) {
+function checkedLeavesAreThoseOfTheRoll(step) {
   const { election } = step;
   const { leaves, peaks } = step.event;
   if (!peaks?.length) return;
@@ -71,7 +71,7 @@ function theNodesCheckedARollWithCodes({ event, election }) {
 }
 
 /** @param {Part} step */
-export function leavesChecked(step) {
+function leavesChecked(step) {
   const { leaves, peaks: joined = new Uint8Array() } = step.event;
   const peaks = Array.from({ length: joined.length / 32 }, (_, at) => joined.subarray(32 * at, 32 * (at + 1)));
   step.election.listing.checked = peaks.length ? { size: firstOf(step) + leaves.length, peaks } : null;

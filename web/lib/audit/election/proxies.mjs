@@ -106,13 +106,13 @@ async function theSignatureVerifies({ kind, event: { voter, holder, signer, sign
 }
 
 /** @param {{event: {voter: Uint8Array, weight: number}, election: Election}} step */
-export function nobodyWithAProxyLeavesTheRoll({ event, election }) {
+function nobodyWithAProxyLeavesTheRoll({ event, election }) {
   const { holder, held } = proxyOf(election, hex(event.voter));
   ensure(event.weight || !(holder || held), "ballots", "ProxyWrongly", "the voter has given a proxy, or holds one");
 }
 
 /** @param {{event: {keys: [Uint8Array, Uint8Array][]}, election: Election}} step */
-export function noProxyLapsesWithANewKey({ event, election }) {
+function noProxyLapsesWithANewKey({ event, election }) {
   const wouldLapse = event.keys.some(([id]) => {
     const { holder, signer } = proxyOf(election, hex(id));
     return holder && ["", hex(voterOf(election, hex(id)).key)].includes(signer);

@@ -39,7 +39,7 @@ function weightsChangeOnlyInADraft(step) {
 }
 
 /** @param {Step<"VotersAdded" | "VoterChanged">} step */
-export function theRollStaysAfterTheDeadline({ timeUs, election }) {
+function theRollStaysAfterTheDeadline({ timeUs, election }) {
   ensure(!election.isOver(timeUs), "ballots", "CorrectedTooLate", "the roll changes after the deadline");
 }
 

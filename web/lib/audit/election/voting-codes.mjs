@@ -41,7 +41,7 @@ function codesAreForVotersWhoHaveNotBegun({ event, election }) {
 }
 
 /** @param {Step<"VotersAdded" | "CodesGiven">} step */
-export function aKeyIsSoundAndNew(step) {
+function aKeyIsSoundAndNew(step) {
   const { status, codes } = step.election;
   const keys = keysIn(step);
   ensure(keys.every(isSound), "signatures", "WeakKey", "anybody could sign with a voter's key");

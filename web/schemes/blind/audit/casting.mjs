@@ -24,16 +24,16 @@ import { definitionOf, rowsOf } from "./tables.mjs";
  */
 
 /** The number of the voter's registrar; -1 if there is none. @param {BlindDefinition} definition @param {Voter} voter */
-export const registrarOf = (definition, voter) => registrarFor(definition, inUnits(definition, voter), voter.group);
+const registrarOf = (definition, voter) => registrarFor(definition, inUnits(definition, voter), voter.group);
 
 /** @param {Step<"CredentialIssued">} step */
-export function aVoterWithACodeSignsTheRequest(step) {
+function aVoterWithACodeSignsTheRequest(step) {
   const { election, eid, voter, blinded, signature } = step.event;
   return ensureSignedWithCode(step, signature, () => requestMessage(election, eid, voter, blinded));
 }
 
 /** @param {Step<"VotersAdded" | "VoterChanged">} step */
-export function aLateVoterHasARegistrar(step) {
+function aLateVoterHasARegistrar(step) {
   const voters = step.kind === "VotersAdded" ? votersOf(step.event).map(([, voter]) => voter) : [changedVoter(step)];
   const isServed = voters.every((voter) => !voter.weight || registrarOf(definitionOf(step.election), voter) >= 0);
   ensure(isServed, "ballots", "NoRegistrar", "no registrar signs for a late voter's weight and group");

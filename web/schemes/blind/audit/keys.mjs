@@ -19,7 +19,7 @@ import { definitionOf, keysOf } from "./tables.mjs";
  * Whether the trustees are all nodes that vote, each with an unused key, and more than half of them are needed.
  * @param {AuditState} state @param {BlindDefinition} definition
  */
-export function areTheNodes(state, { trustees, k }) {
+function areTheNodes(state, { trustees, k }) {
   const nodes = votingNodes(state);
   if (trustees.length !== nodes.length || k !== Math.floor(nodes.length / 2) + 1) return false;
   return trustees.every(({ name, n }, at) => {

@@ -47,7 +47,7 @@ export async function recount(state, election, run, tell) {
  * @param {BlindDefinition} definition @param {Uint8Array} eid @param {Vote[]} votes Each with its `seed`.
  * @param {number} published @param {any} [roll] @param {Election} [election]
  */
-export function countDocument(definition, eid, votes, published, roll = null, election = undefined) {
+function countDocument(definition, eid, votes, published, roll = null, election = undefined) {
   const { registrars } = definition;
   const count = countVotes(definition, eid, votes, published, lotSeed(votes), roll, election);
   return {

@@ -1,1 +1,0 @@
-export { Account, isSignedOut, memory } from "../lib/client/account.mjs";

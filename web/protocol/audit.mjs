@@ -1,2 +1,0 @@
-export { auditAll } from "../lib/audit/earlier.mjs";
-export { audit } from "../lib/audit/run.mjs";

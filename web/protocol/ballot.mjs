@@ -1,1 +1,0 @@
-export { ballotFlaws, contextOf, judgeClaim, openBallot, parseBallot } from "../schemes/blind/ballot.mjs";

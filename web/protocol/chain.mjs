@@ -1,1 +1,0 @@
-export { ChainCheck, weakness } from "../lib/audit/chain.mjs";

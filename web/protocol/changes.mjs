@@ -1,1 +1,0 @@
-export { changesOf } from "../lib/client/changes.mjs";

@@ -1,1 +1,0 @@
-export { runHere } from "../lib/audit/earlier.mjs";

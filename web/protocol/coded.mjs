@@ -1,8 +1,0 @@
-export {
-  demandOrdered,
-  demandOrganiser,
-  holderOf,
-  signAttendance,
-  signIn,
-  signRequest,
-} from "../lib/client/voting-code.mjs";

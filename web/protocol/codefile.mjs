@@ -1,8 +1,0 @@
-export {
-  CodeFileError,
-  MOST_ISSUES,
-  newCodeFile,
-  newMember,
-  readCodeFile,
-  writeCodeFile,
-} from "../lib/client/code-file.mjs";

@@ -1,1 +1,0 @@
-export { COMMITTEE as HANDLERS, isByCommittee } from "../lib/audit/earlier.mjs";

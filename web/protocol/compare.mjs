@@ -1,1 +1,0 @@
-export { compareNodes } from "../lib/client/compare.mjs";

@@ -1,1 +1,0 @@
-export { corrected } from "../lib/client/corrections.mjs";

@@ -1,1 +1,0 @@
-export { CORRECTIONS as HANDLERS } from "../lib/audit/earlier.mjs";

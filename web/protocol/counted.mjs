@@ -1,1 +1,0 @@
-export { countedAnswers } from "../schemes/blind/counted.mjs";

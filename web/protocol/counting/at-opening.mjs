@@ -1,1 +1,0 @@
-export { verdictsAtOpening } from "../../lib/counting/at-opening.mjs";

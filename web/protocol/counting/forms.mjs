@@ -1,1 +1,0 @@
-export { FORMS, OVERVOTED, readShare, STARS } from "../../lib/counting/forms.mjs";

@@ -1,1 +1,0 @@
-export { irv } from "../../lib/counting/irv.mjs";

@@ -1,1 +1,0 @@
-export { majorityJudgement } from "../../lib/counting/majority.mjs";

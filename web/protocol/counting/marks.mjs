@@ -1,1 +1,0 @@
-export { approval, plurality } from "../../lib/counting/marks.mjs";

@@ -1,1 +1,0 @@
-export { meek } from "../../lib/counting/meek.mjs";

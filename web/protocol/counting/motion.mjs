@@ -1,1 +1,0 @@
-export { carriedOrNot, fewest, motion } from "../../lib/counting/motion.mjs";

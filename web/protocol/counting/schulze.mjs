@@ -1,1 +1,0 @@
-export { schulze } from "../../lib/counting/schulze.mjs";

@@ -1,1 +1,0 @@
-export { star } from "../../lib/counting/star.mjs";

@@ -1,1 +1,0 @@
-export { stv, withNone } from "../../lib/counting/stv.mjs";

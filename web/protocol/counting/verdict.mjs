@@ -1,1 +1,0 @@
-export { decide } from "../../lib/counting/verdict.mjs";

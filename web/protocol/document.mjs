@@ -1,1 +1,0 @@
-export { DocumentError, decode, encode } from "../lib/definitions/document.mjs";

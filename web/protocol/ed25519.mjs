@@ -1,1 +1,0 @@
-export { isSound, verifyEd25519, verifyHere } from "../lib/cryptography/ed25519.mjs";

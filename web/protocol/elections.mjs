@@ -1,2 +1,0 @@
-export { ELECTIONS as HANDLERS } from "../lib/audit/earlier.mjs";
-export { votersOn } from "../lib/audit/roll.mjs";

@@ -1,1 +1,0 @@
-export { linkProblem, readEntry } from "../lib/format/entry.mjs";

@@ -1,1 +1,0 @@
-export { Context, openWithKeys, openWithSeed, parseEnvelope, seal } from "../schemes/blind/envelope.mjs";

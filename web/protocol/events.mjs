@@ -1,1 +1,0 @@
-export { EventError, KINDS, readEvent, UnknownKind } from "../lib/audit/events.mjs";

@@ -1,1 +1,0 @@
-export { ExportError, readExport } from "../lib/format/export.mjs";

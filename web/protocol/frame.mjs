@@ -1,1 +1,0 @@
-export { FrameError, frame, frameHash, keyHash, parseFrame } from "../lib/format/frame.mjs";

@@ -1,1 +1,0 @@
-export { worked } from "../lib/audit/groups.mjs";

@@ -1,1 +1,0 @@
-export { expand, extract } from "../lib/cryptography/hkdf.mjs";

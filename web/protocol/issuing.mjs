@@ -1,1 +1,0 @@
-export { follow, issue, newestCode } from "../lib/client/issuing.mjs";

@@ -1,1 +1,0 @@
-export { KeepsakeError, open, seal } from "../schemes/blind/keepsake.mjs";

@@ -1,1 +1,0 @@
-export { flawAtAGlance, longLivedFlaw, oneUseFlaw } from "../lib/cryptography/keycheck.mjs";

@@ -1,1 +1,0 @@
-export { isRequested, KEYED as HANDLERS, takeKeys, takeLeaves } from "../lib/audit/earlier.mjs";

@@ -1,8 +1,0 @@
-export {
-  KeyFileError,
-  Lock,
-  passphraseKey,
-  readKeyFile,
-  SHORTEST_PASSPHRASE,
-  writeKeyFile,
-} from "../lib/cryptography/keyfile.mjs";

@@ -1,1 +1,0 @@
-export { findBallot, NoReceipt, readReceiptFile } from "../lib/audit/lookup.mjs";

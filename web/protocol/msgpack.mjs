@@ -1,1 +1,0 @@
-export { Foreign, UnpackError, unpack } from "../lib/format/msgpack.mjs";

@@ -1,9 +1,0 @@
-export {
-  isShown,
-  longestWithNames,
-  normalForm,
-  OTHER,
-  resolve,
-  textsFit,
-  writeInFlaw,
-} from "../lib/definitions/names.mjs";

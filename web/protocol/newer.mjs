@@ -1,1 +1,0 @@
-export { NEWER } from "../lib/format/newer.mjs";

@@ -1,1 +1,0 @@
-export { ALONE, NoAnswer, network, Refused, send } from "../lib/client/nodes.mjs";

@@ -1,1 +1,0 @@
-export { cosignatureTimes, isKeyName, NoteError, readNote, verifyNote } from "../lib/format/checkpoint.mjs";

@@ -1,1 +1,0 @@
-export { raiseObjections } from "../lib/audit/earlier.mjs";

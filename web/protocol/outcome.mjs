@@ -1,1 +1,0 @@
-export { outcomeOf, percent } from "../lib/counting/outcome.mjs";

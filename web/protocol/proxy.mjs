@@ -1,1 +1,0 @@
-export { giving, takingBack } from "../lib/format/proxy.mjs";

@@ -1,1 +1,0 @@
-export { demand, Reader, read, Untrusted } from "../lib/client/reader.mjs";

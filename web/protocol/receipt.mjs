@@ -1,1 +1,0 @@
-export { checkReceipt, checkRecordedFor, foundersOf, noteOf, OutOfTime, ReceiptError } from "../lib/format/receipt.mjs";

@@ -1,1 +1,0 @@
-export { groupOf, leadOf, registrarFor, signerOf } from "../schemes/blind/registrars.mjs";

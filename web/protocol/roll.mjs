@@ -1,2 +1,0 @@
-export { allMembers, electorates, isOnRoll, rollLeaf, voterIn, votersOf } from "../lib/audit/roll.mjs";
-export { registrarOf } from "../schemes/blind/audit/casting.mjs";

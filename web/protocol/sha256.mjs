@@ -1,1 +1,0 @@
-export { sha256 } from "../lib/cryptography/sha256.mjs";

@@ -1,1 +1,0 @@
-export { combine, share } from "../lib/cryptography/shamir.mjs";

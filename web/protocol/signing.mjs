@@ -1,1 +1,0 @@
-export { isSigned, keyHere, signingKey } from "../lib/cryptography/signing.mjs";

@@ -1,1 +1,0 @@
-export { alone, bestStore, memoryStore, openStore, partOf } from "../lib/client/store.mjs";

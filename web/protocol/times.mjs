@@ -1,1 +1,0 @@
-export { TimeCheck } from "../lib/audit/times.mjs";

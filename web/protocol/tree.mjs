@@ -1,1 +1,0 @@
-export { isConsistent, isIncluded, leafHash, nodeHash, Tree } from "../lib/format/merkle.mjs";

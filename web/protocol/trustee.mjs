@@ -1,1 +1,0 @@
-export { enrolKey, fingerprint, releaseKey, wholeBoard } from "../schemes/blind/trustee.mjs";

@@ -1,1 +1,0 @@
-export { turns } from "../lib/client/turns.mjs";

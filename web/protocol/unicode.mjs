@@ -1,1 +1,0 @@
-export { ASSIGNED_IN_3_2 } from "../lib/definitions/unicode.mjs";

@@ -1,1 +1,0 @@
-export { Voter } from "../schemes/blind/voter.mjs";

@@ -1,1 +1,0 @@
-export { readFile, receiptFile, votingFile, WalletError } from "../schemes/blind/wallet.mjs";
