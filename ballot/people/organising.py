@@ -2,20 +2,19 @@
 
 import asyncio
 import os
-import re
 import ssl
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager, nullcontext
-from hashlib import sha256
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import click
 
 from ..client.account import Account
-from ..client.api import Api, Connections, Refused
+from ..client.api import API_KEY_FORM, Api, Connections, Refused
 from ..client.organiser import Organiser
 from ..client.voter import NotReady
+from ..client.wallet_folder import Wallet, held
 from ..replay.options import as_json
 from .prompts import (
     ask_secret,
@@ -26,10 +25,8 @@ from .prompts import (
     terminal_account,
     with_options,
 )
-from .voter_wallet import Wallet, held
 
 API_KEY = "BALLOT_API_KEY"
-API_KEY_FORM = re.compile(r"ballot_[\w-]+", re.ASCII)
 
 
 class Sitting(NamedTuple):
@@ -131,8 +128,3 @@ reach_options = with_options(
     ca_option,
     as_json,
 )
-
-
-def idempotency_header(key: str) -> str:
-    """Turns any text into an Idempotency-Key, which takes only short ASCII. An empty key stays empty."""
-    return key and sha256(os.fsencode(key)).hexdigest()

@@ -20,7 +20,7 @@ from ..client.trustee import lose_key
 from ..client.wallet import FolderStore
 from ..replay.options import accept_option, as_json, genesis_option, read_election
 from ..voting.scheme import DEFAULT_SCHEME
-from .log_memory import trusted_log
+from .genesis import trusted_log
 from .prompts import (
     ask_secret,
     ca_option,

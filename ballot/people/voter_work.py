@@ -18,6 +18,7 @@ from ..client.trust import Untrusted, doubting
 from ..client.vote import TrustedElection
 from ..client.voter import NotReady
 from ..client.wallet import Secrets
+from ..client.wallet_folder import is_eid
 from ..ledger.format.base64url import unb64
 from ..voting.definitions.definition import decode_definition, election_id
 from ..voting.definitions.question import Question
@@ -25,7 +26,6 @@ from ..voting.franchise import CROWD, Franchise
 from .named_votes import NAMED
 from .prompts import NotRecorded, confirm, tell
 from .voter_session import VoterSession
-from .voter_wallet import is_eid
 
 SECONDS = 60
 KEEP_TO_YOURSELF = "Keep this file to yourself: after the count, anybody who has it can see how you voted."

@@ -1,17 +1,10 @@
-"""What the weights and groups of a roll mean before the opening: secrecy, who is asked nothing, and the keys."""
+"""What the weights and groups of a roll mean before the opening: secrecy, and who is asked nothing."""
 
-import asyncio
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ..client.organiser import Organiser
 from ..voting.counting.words import amount
-from .prompts import tell
-
-AGAIN_S = 2.0
-FEW_KEYS = 5
-"""The opening itself waits for so few."""
 
 
 def warnings(registrars: Mapping[str, Any]) -> Iterator[str]:
@@ -32,10 +25,3 @@ def secrecy_warnings(secrecy: Mapping[str, Any]) -> Iterator[str]:
         alone = sum(found["ballots"] for found in sets if found["people"] == 1)
         known = f", and {alone} alone, whose votes will be known" if alone else ""
         yield f"not secret for {amount(sum(found['ballots'] for found in sets), 'voters')}: {reason}{known}. {remedy}"
-
-
-async def wait_for_keys(at: Organiser, election: bytes, report: Callable[[str], None] = tell) -> None:
-    """Shows the progress, until the server has made nearly all keys."""
-    while (shown := await at.registrars(election))["keys_wanted"] - shown["keys_ready"] > FEW_KEYS:
-        report(f"making a key for each weight and group: {shown['keys_ready']} of {shown['keys_wanted']}")
-        await asyncio.sleep(AGAIN_S)

@@ -2,13 +2,12 @@
 
 import sys
 from collections.abc import Mapping, Sequence
-from hashlib import sha256
-from typing import Any, NamedTuple
+from typing import Any
 
 import click
 
 from ..client.voter import NotReady
-from ..lists.members import folded
+from ..client.wallet_folder import Who
 from .prompts import tell
 
 voter_option = click.option(
@@ -17,22 +16,6 @@ voter_option = click.option(
     metavar="WHO",
     help="Whose vote, if several members share your address or you hold a proxy: a number or a name.",
 )
-
-
-class Who(NamedTuple):
-    number: str
-    name: str
-
-    def __str__(self) -> str:
-        return " ".join(filter(None, self))
-
-    @property
-    def folder(self) -> str:
-        """Within the wallet. It is the same in every election, which a voter's id is not."""
-        return f"member-{sha256(repr(tuple(self)).encode()).hexdigest()[:12]}"
-
-    def is_called(self, text: str) -> bool:
-        return folded(text.strip()) in map(folded, (self.number, self.name, str(self)))
 
 
 def who(voter: Mapping[str, Any]) -> Who:

@@ -11,7 +11,6 @@ from ..client.account import Account
 from ..client.api import TIMEOUT_S, Api, Connections, Refused
 from ..client.personal_link import sign_in_with_link
 from ..client.voting_code import sign_in_with_code
-from ..people import prompts
 
 AskCode = Callable[[Refused | None], str]
 CODE_TRIES = 5
@@ -24,7 +23,7 @@ class BlockingSession:
         self.connections = Connections(nodes, timeout_s=min(TIMEOUT_S, timeout_s), patience_s=timeout_s)
         self.api = Api(self.connections)
         self.api.bearer = api_key
-        self.account = Account(self.api, "", "", prompts.ask_code)
+        self.account = Account(self.api, "", "", _no_code)
         self.code = ""
         self._renew: Callable[[], Awaitable[object]] | None = None
         self._turn = threading.Lock()
@@ -113,6 +112,10 @@ class BlockingSession:
         self.account.refresh_token = ""
         self.code = ""
         self._renew = None
+
+
+async def _no_code(email: str) -> str:
+    raise AssertionError("a session passes each mailed code to `Account.enter_code` itself")
 
 
 def _digits(code: str) -> str:

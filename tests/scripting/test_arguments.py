@@ -126,9 +126,9 @@ def test_a_title_may_be_anything_that_json_writes_as_text(title, monkeypatch, tm
 
 
 @pytest.mark.parametrize("value", [["open"], 1.5])
-def test_a_get_warns_of_a_value_that_no_query_can_carry(value):
-    with pytest.warns(UserWarning, match="^status in the body of a GET was not sent"):
-        assert with_query("/api/elections", {"status": value, "limit": 5}) == "/api/elections?limit=5"
+def test_a_get_refuses_a_value_that_no_query_can_carry(value):
+    with pytest.raises(ValueError, match=r"^status in the body of a GET"):
+        with_query("/api/elections", {"status": value, "limit": 5})
 
 
 def test_a_query_takes_the_value_of_an_enum_and_no_empty_text():

@@ -14,8 +14,8 @@ from click.testing import CliRunner
 from ballot import Ballot, NoAnswer, Outcome, Recorded, Refused, Untrusted
 from ballot.cli import main
 from ballot.client.voter import Voter
+from ballot.client.wallet_folder import held
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.people.voter_wallet import held
 from ballot.replay.export.records import EntryRecord
 from ballot.scripting import auditing
 from ballot.voting import codes
@@ -103,8 +103,6 @@ def test_an_api_key_organises_and_audits_inside_an_event_loop(town, club):
 
     lunch = asyncio.run(create())
     assert asyncio.run(create()) == lunch
-    for same_key in (Path("déjeuner"), "déjeuner".encode()):
-        assert script.create_election("Lunch", questions=[FRUIT], idempotency_key=same_key) == lunch
     assert (script.election(lunch).status, script.election(lunch).named) == ("draft", False)
     with pytest.raises(Refused, match=r"line 2: .*the other voters are on the roll"):
         script.add_voters(lunch, ["ada@example.org", "bo"])

@@ -46,7 +46,7 @@ def test_a_list_has_every_page_and_a_dictionary_is_the_query_of_a_get(club, monk
     assert [election["id"] for election in page["elections"]] == drafts[-1:]
 
 
-def test_a_get_takes_text_bytes_and_booleans_as_it_always_has(club):
+def test_a_get_takes_text_bytes_and_booleans(club):
     draft = club.create_election("Later", questions=[FRUIT])
     for body in ("{}", b"{}", {"brief": True}, {"brief": False}):
         assert club.request("GET", "/api/elections", body)["elections"][0]["id"] == draft
@@ -54,24 +54,10 @@ def test_a_get_takes_text_bytes_and_booleans_as_it_always_has(club):
     assert drafts["elections"][0]["id"] == draft
 
 
-def test_a_get_warns_of_a_dictionary_that_its_route_does_not_know(club):
-    draft = club.create_election("Later", questions=[FRUIT])
-    with pytest.warns(UserWarning, match="was not sent.*limit"):
-        assert club.request("GET", f"/api/elections/{draft}", {"limit": 1})["id"] == draft
-    with pytest.raises(Refused, match="BadParameter"):
-        club.request("GET", "/api/elections?status=opne")
-
-
-@pytest.mark.parametrize("body", [{"limit": 0}, {"limit": 100_000}, {"archived": "false"}, {"status": "opne"}])
-def test_a_get_warns_of_a_value_that_its_route_refuses(club, body):
-    draft = club.create_election("Later", questions=[FRUIT])
-    with pytest.warns(UserWarning, match=f"was not sent.*{next(iter(body))}"):
-        assert club.request("GET", "/api/elections", body)["elections"][0]["id"] == draft
-
-
-def test_a_get_warns_of_a_dictionary_that_is_too_long_for_a_query(club):
-    with pytest.warns(UserWarning, match="was not sent"):
-        assert "elections" in club.request("GET", "/api/elections", {"note": "x" * 9000})
+@pytest.mark.parametrize("body", [{"limit": 0}, {"archived": "false"}, {"status": "opne"}, {"colour": "red"}])
+def test_a_get_with_a_dictionary_that_its_route_refuses_is_refused(club, body):
+    with pytest.raises(Refused, match=f"BadParameter.*{next(iter(body))}"):
+        club.request("GET", "/api/elections", body)
 
 
 def test_the_warnings_of_a_draft_reach_the_program(club):

@@ -7,7 +7,8 @@ import re
 import pytest
 
 from ballot.mail.letter import LANGUAGES
-from ballot.people.code_letters import as_mail, first_notice, letters_page, merge_sheet
+from ballot.people.code_letters import as_mail, letters_page, merge_sheet
+from ballot.voting.meetings.notice import MeetingNotice, NoticeItem
 from tests.support import node
 from tests.support.pages.letters import ELECTION, ISSUER, LONGEST, OUTSIDE, batch, letter
 from tests.support.paper import poppler, scanned
@@ -94,21 +95,15 @@ def test_a_meetings_letters_speak_of_the_meeting():
 
 STATUTES = {"text": "Change the statutes", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}
 CHAIR = {"text": "Who shall chair?", "method": "plurality", "options": ["Ada", "Bo"], "max_choices": 1}
-MEETING = {
-    "agenda": {
-        "place": "Club house",
-        "chair": "Sue",
-        "items": [
-            {"id": "a", "title": "Welcome", "text": ""},
-            {"id": "b", "title": "Change the statutes", "text": "Needs three quarters."},
-            {"id": "c", "title": "Election", "text": ""},
-        ],
-    },
-    "votes": [
-        {"id": "b", "questions": [STATUTES | {"full_text": "Section 4 now reads:\nDogs stay on a lead."}]},
-        {"id": "c", "questions": [CHAIR], "unopposed": [{"position": "Treasurer", "names": ["Yan"]}]},
+NOTICE = MeetingNotice(
+    place="Club house",
+    chair="Sue",
+    items=[
+        NoticeItem("1", "Welcome"),
+        NoticeItem("2", "Change the statutes\nNeeds three quarters.\nSection 4 now reads:\nDogs stay on a lead."),
+        NoticeItem("3", "Election\nWho shall chair?\nAda, Bo\nTreasurer\nYan"),
     ],
-}
+)
 
 
 @pytest.mark.skipif(PROGRAM is None, reason=MISSING)
@@ -129,9 +124,7 @@ async def test_a_letter_has_the_telephone_number_and_the_wording_of_each_motion(
 
 @pytest.mark.skipif(PROGRAM is None, reason=MISSING)
 async def test_the_invitation_to_a_meeting_has_its_place_and_its_whole_agenda(tmp_path):
-    notice = first_notice(MEETING)
-    assert notice.items[2].wording.endswith("Ada, Bo\nTreasurer\nYan")
-    letters = batch(letter(), letter(), letter("replacement"), meeting="m")._replace(notice=notice)
+    letters = batch(letter(), letter(), letter("replacement"), meeting="m")._replace(notice=NOTICE)
     async with browser() as chromium, device(chromium, "desktop") as page:
         pdf = await shown(page, tmp_path, letters, "A4")
         await page.pdf(path=pdf, prefer_css_page_size=True)

@@ -12,7 +12,6 @@ from playwright.async_api import expect
 from ballot.client.proxies import Proxies
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
-from ballot.people.earlier_minutes import meeting_minutes
 from ballot.voting.definitions.question import Question
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from tests.stories.console import download, printed
@@ -269,9 +268,6 @@ async def test_paper_slips_are_a_secret_ballot_and_the_tellers_are_named(town):
         Motion A? | Of these, 7 voted on paper slips. | Motion B? | 5 voted on paper slips and 2 by show of hands.
         """,
     )
-    facts = (await town.organiser_account.api.ask("GET", f"/api/meetings/{b64(chair.meeting)}/minutes")).json()
-    offline = re.findall(r"(?:On paper slips|By hand): \d", meeting_minutes(facts))
-    assert offline == ["On paper slips: 7", "On paper slips: 5", "By hand: 2", "On paper slips: 1", "By hand: 6"]
     await in_other_languages(town, chair.meeting, {"de": ["Davon 7 mit Stimmzettel."], "fr": ["Scrutateurs"]})
 
 

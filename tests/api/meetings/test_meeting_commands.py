@@ -9,7 +9,6 @@ import pytest
 
 from ballot.client import code_file
 from ballot.client.chair import Chair
-from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import unb64
 from ballot.people.meeting_file import EXAMPLE
 from ballot.schemes.blind.commands import trustee_key
@@ -64,10 +63,6 @@ async def test_a_meeting_is_held_by_commands_alone(town: Town, tmp_path: Path, m
     assert "Are the accounts approved? Not carried" in (await closing)[0]
     await chair.run("end", meeting, "--yes")
     assert "1. Are the accounts approved?" in (await chair.run("minutes", meeting))[0]
-    with monkeypatch.context() as earlier_server:
-        earlier_server.setattr(Organiser, "minutes", lambda self, held, *_, **__: self._ask("GET", held, "/unknown"))
-        assert "Vote 1: Are the accounts approved?" in (await chair.run("minutes", meeting))[0]
-        assert "English only" in (await chair.run("minutes", meeting, "--language=de", status=1))[1]
 
 
 async def test_with_codes_the_chair_signs_each_opening(town: Town, tmp_path: Path, monkeypatch) -> None:

@@ -7,7 +7,7 @@ import pytest
 
 from ballot.client.member import Attendee
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.people.minutes import election_minutes
+from ballot.people.results import result_text
 from ballot.voting.definitions.definition import Question, decode_definition
 from ballot.voting.seating.decision import Ruling
 from tests.support.api.votes import seated, vote
@@ -46,7 +46,7 @@ async def test_a_winner_declines_and_the_ballots_are_counted_again(town, scheme)
     ruled = await organiser.make_ruling(election, ADA_DECLINES, "She moves abroad.")
     assert (seated(ruled), ruled["decision"][0]["by_ruling"], ruled["tally"]) == (["Cy"], True, counted["tally"])
     await assert_the_audit_agrees(town, election, ruled)
-    assert "Chair?\n   Cy is elected." in election_minutes(await organiser.election(election), ruled)
+    assert "Chair? Cy is elected." in result_text(ruled)
     restored = await organiser.take_ruling_back(election, 1, "She stays after all.")
     assert restored["decision"] == counted["decision"]
     assert [(ruling["reason"], ruling["taken_back"]["reason"]) for ruling in restored["rulings"]] == [

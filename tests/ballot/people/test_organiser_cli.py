@@ -43,9 +43,9 @@ def server(monkeypatch):
         yield SimpleNamespace(organiser=server, uses_codes=lambda election: False)
 
     server.voters = voters
+    server.wait_for_keys = AsyncMock()
     monkeypatch.setattr(organiser_cli, "organising", organising)
     monkeypatch.setattr(organiser_cli, "keeping", keeping)
-    monkeypatch.setattr(organiser_cli, "wait_for_keys", AsyncMock())
     monkeypatch.setattr(organiser_cli, "warnings", lambda registrars: [])
     return server
 

@@ -6,8 +6,9 @@ from unittest.mock import AsyncMock
 import pytest
 
 from ballot.client.voter import NotReady
+from ballot.client.wallet_folder import Who
 from ballot.people.prompts import run
-from ballot.people.whose_vote import Who, choose
+from ballot.people.whose_vote import choose
 
 
 def test_a_result_is_printed_in_words(capsys):

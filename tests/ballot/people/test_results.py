@@ -7,6 +7,7 @@ import pytest
 
 from ballot.people.results import result_sheet, result_text
 from ballot.reports.basis import Basis, DecidingCount, deciding_counts
+from ballot.reports.record import PollFacts
 from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.definitions.question import Question
 from ballot.voting.definitions.unopposed import Unopposed
@@ -20,7 +21,7 @@ def results(asked, ballots, **more):
     return {
         "questions": [msgspec.to_builtins(asked)],
         "tally": {"questions": [tallied(asked, ballots)]},
-        "accounting": {"cast": 9, "roll": 12},
+        "poll": msgspec.to_builtins(PollFacts(12, 9)),
         "final": True,
         "disputed": False,
     } | more

@@ -12,9 +12,9 @@ from click.testing import CliRunner, Result
 from ballot.cli import main
 from ballot.client.api import Refused
 from ballot.client.wallet import WalletError
+from ballot.client.wallet_folder import held
 from ballot.ledger.format.base64url import b64
 from ballot.people import voter_session as voter_booth
-from ballot.people.voter_wallet import held
 from ballot.schemes.blind.voting.ballot import parse_ballot
 from ballot.voting.definitions.question import Question
 from tests.world.cluster import MemoryCluster, MemoryLine, make_definition

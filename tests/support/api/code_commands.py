@@ -10,8 +10,8 @@ from click.testing import CliRunner
 
 from ballot.cli import main
 from ballot.client import code_file
+from ballot.client.wallet_folder import Wallet
 from ballot.people.election_file import EXAMPLE
-from ballot.people.voter_wallet import Wallet
 
 WORDS = "four words or more"
 HEAD = "Member no.;Name;E-mail;Street;City\n"

@@ -230,7 +230,7 @@ class MixTrustee:
 
     async def _give_way(self, status: Mapping[str, Any], report: Report) -> bool:
         """Waits a while if another trustee has begun to shuffle. Returns whether the count has moved on."""
-        with suppress(Refused, TimeoutError):  # Servers of 0.4.0 do not have this route.
+        with suppress(TimeoutError):
             if wait_ms := number_in(await self._ask("POST", "/turn", {}), "wait_ms"):
                 report("wait")
                 await asyncio.wait_for(self._wait_for_change(status), wait_ms / 1000)

@@ -1,23 +1,42 @@
-"""A voter's folder `wallet`: only one command uses it at a time, and the next one finds what the last one left."""
+"""A voter's folder `wallet`: only one program uses it at a time, and the next one finds what the last one left."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from hashlib import sha256
 from pathlib import Path
+from typing import NamedTuple
 
 import filelock
 import msgspec
 
-from ..client.account import Login
-from ..client.vote import TrustedElection
-from ..client.wallet import FolderStore, Secrets, WalletError, decode_secrets
 from ..ledger.format.base64url import b64
-from .whose_vote import Who
+from ..lists.members import folded
+from .account import Login
+from .vote import TrustedElection
+from .wallet import FolderStore, Secrets, WalletError, decode_secrets
 
 RECORD = "session"
 EID_DIGITS = 64
 
 
-# Earlier programs refuse fields that they do not know, so what is empty is left out.
+class Who(NamedTuple):
+    """One of the members whose votes a wallet keeps apart."""
+
+    number: str
+    name: str
+
+    def __str__(self) -> str:
+        return " ".join(filter(None, self))
+
+    @property
+    def folder(self) -> str:
+        """Within the wallet. It is the same in every election, which a voter's id is not."""
+        return f"member-{sha256(repr(tuple(self)).encode()).hexdigest()[:12]}"
+
+    def is_called(self, text: str) -> bool:
+        return folded(text.strip()) in map(folded, (self.number, self.name, str(self)))
+
+
 class WalletState(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True, omit_defaults=True):
     """What the wallet remembers. `elections`: by eid in hex, (id, title). `ca`: a path, or empty. `members`:
     those behind a shared mailbox who have a folder in the wallet. `code`: a voting code or its link. `coded`: by
