@@ -50,8 +50,7 @@ def join(folder: HostFolder, invitation: bytes) -> HostConfig:
     folder.require_empty()
     folder.make()
     belongings.write_keys(folder)
-    if f"node{belongings.config.node}/rsa_private" not in belongings.keys:  # The files of version 0.2.0 bring it.
-        make_own_secrets(folder.keys, belongings.config.node, origin_of(folder.keys))
+    make_own_secrets(folder.keys, belongings.config.node, origin_of(folder.keys))
     # As the first host, it would otherwise give the first admin roles again that were withdrawn.
     replace_file(folder.welcomed, belongings.config.admin.encode())
     folder.save(belongings.config)

@@ -42,7 +42,6 @@ from .config import HostConfig, HostError, HostFolder, replace_file
 from .dumps import load_dump
 from .servers import host_servers, is_running
 
-AUDIT_OF_PAUSES = ", and 0.9.0 for an election that was paused"
 TO_REDO = (
     "Before they resume an election or open its repeat, organisers must redo these, if they came after the backup:",
     "  additions and removals of voters, corrections of addresses, and erasures",
@@ -176,5 +175,4 @@ async def _go_on(settings: Settings, *, is_rehearsal: bool, pause: bool = False)
     async with without_duties(settings, entry.index):
         said.append(await end_api_keys(settings))
         said += await settle_elections(settings, pause=pause)
-    said.append(f"Whoever audits this log needs version 0.2.0 or later{AUDIT_OF_PAUSES if pause else ''}.")
     return entry, [*said, *warn_of_loss(loss)]

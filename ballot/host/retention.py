@@ -38,7 +38,7 @@ class BackupRecord(msgspec.Struct, frozen=True):
     share a folder, and `history` changes with each restore. Records of version 0.2.0 have none of these four.
     `sha256` is the file's hash, and `key` the public key that it is encrypted to. Records of 0.3.0 lack both.
     `damage` says what was wrong with the server's log, and so is wrong with the backup's.
-    An `interim` backup is one of the frequent ones during an election. Versions up to 0.8.0 take it for a usual one.
+    An `interim` backup is one of the frequent ones during an election.
     """
 
     name: str

@@ -102,7 +102,7 @@ async def own_proxy_list(services: Services, user: bytes, election: bytes) -> Pr
 
     def offer_view(offer: Offer) -> OfferView:
         form = offer.form if offer.voter in own else None
-        answers = directions_view(form, place.draft.language) if form else None
+        answers = directions_view(form) if form else None
         return OfferView(B64(offer.id), offered(offer.voter), offered(offer.holder), answers, offer in offers.confirmed)
 
     cap = place.draft.proxies or 0

@@ -23,7 +23,6 @@ class Mail(msgspec.Struct, frozen=True):
     subject: str
     at: Annotated[datetime, doc("When it was written.")]
     text: str
-    date: Annotated[str, doc("Its header `Date`.")]
 
 
 class Mailbox(msgspec.Struct, frozen=True):
@@ -51,7 +50,7 @@ def _read(file: Path) -> Mail:
     octets = file.read_bytes()
     message = message_from_bytes(octets, policy=policy.default)
     at = datetime.fromtimestamp(_moment(file), UTC)
-    return Mail(str(message["To"]), str(message["Subject"]), at, plain_text(octets), str(message["Date"]))
+    return Mail(str(message["To"]), str(message["Subject"]), at, plain_text(octets))
 
 
 def _moment(file: Path) -> float:

@@ -57,14 +57,6 @@ class ContestAnswerView(msgspec.Struct, frozen=True):
 class DirectionsView(msgspec.Struct, frozen=True):
     """A member's form. A motion or a contest without an answer is left to the holder."""
 
-    text: Annotated[
-        str,
-        doc(
-            "For older programs: a line such as `[Board → 1. Bo; 2. Ada]` for each of the `contest_answers`, and then "
-            "her `own_text`. These lines also begin `instructions`, have at most 6,000 characters together, and may "
-            "be sent back. One that was edited counts as the member's words, and changes no answer."
-        ),
-    ]
     answers: list[AnswerView]
     own_text: Annotated[str, doc("What she wrote herself.")]
     contest_answers: list[ContestAnswerView]
@@ -183,20 +175,17 @@ def with_directions(view: ProxyView, directions: Directions | None, language: La
     words = catalogue(language)
     labels = {answer.answer: words(f"answer.{answer.answer.title()}") for answer in answers}
     lines = summary_lines(contest_answers, words("answer.Abstain"))
-    form = directions_view(directions, language)
+    form = directions_view(directions)
     summary = "\n".join([*lines, as_instructions(form.own_text, answers, labels, MOST_LETTERS)]).strip()
     return msgspec.structs.replace(view, instructions=summary or None, directions=form)
 
 
-def directions_view(directions: Directions, language: Language) -> DirectionsView:
+def directions_view(directions: Directions) -> DirectionsView:
     text, answers, contest_answers = directions
     views = [
         AnswerView(B64(answer.motion), B64(answer.wording), answer.answer, answer.subject) for answer in answers or ()
     ]
-    lines = summary_lines(contest_answers, catalogue(language)("answer.Abstain"))
-    own_text = _own_text(text, contest_answers)
-    contest_views = list(map(_contest_answer_view, contest_answers))
-    return DirectionsView("\n".join([*lines, own_text]).strip(), views, own_text, contest_views)
+    return DirectionsView(views, _own_text(text, contest_answers), list(map(_contest_answer_view, contest_answers)))
 
 
 def _own_text(text: str, answers: Sequence[ContestAnswer]) -> str:

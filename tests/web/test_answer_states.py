@@ -97,5 +97,5 @@ def test_much_different_advice_takes_one_decision_unless_the_holder_wants_more()
     assert outcome["decisions"] == {"usual": 1, "following": 0, "separate": 6}
 
 
-def test_a_no_from_an_older_form_turns_her_marks_into_advice():
+def test_a_no_from_a_form_without_contests_turns_her_marks_into_advice():
     assert states(case("plurality", [0], choices=[{"motion": "ida", "answer": "no"}])) == [("advice", [0])]

@@ -50,7 +50,7 @@ async def test_the_editor_keeps_a_files_rules_and_the_result_gives_each_conditio
     for voter, choice in zip(voters, ([NO, [0], [0]], [YES, [1], [1]], [YES, [1], [2, 1]]), strict=True):
         await vote(town, voter, election, choice)
     await town.counted(election)
-    async with console.at(f"{b64(election)}/result") as sue:
+    async with console.at(f"{b64(election)}/results") as sue:
         shown = sue.page.locator("main")
         await sue.page.click("#figures > summary")
         await expect(shown).to_contain_text("(by shares). Yes 5 · No 4 · Abstain 0. Needed: 6 of 9. Not met.")

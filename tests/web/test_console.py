@@ -126,17 +126,13 @@ async def test_a_far_closing_date_is_asked_about_and_any_address_leads_to_a_scre
     await club.town.caught_up()
     async with console.at(f"{name}/constructor") as sue:
         await sue.page.wait_for_url("**/summary")
-        for earlier in ("try", "open"):
-            await sue.show(f"{name}/{earlier}")
-            await sue.page.wait_for_url("**/review")
+        await sue.show(f"{name}/review")
         await sue.press(SEND)
         await sue.page.wait_for_selector("text=Please confirm that")
         await sue.page.get_by_label("close in the year 2207").check()
         await sue.press("main .actions button.main")
         await sue.press(".sent a.main")
         await sue.page.wait_for_selector(".status-line .tag:text-is('Open')")
-        await sue.show(f"{name}/result")
-        await sue.page.wait_for_url("**/results")
 
 
 async def test_a_slow_screen_does_not_cover_the_one_that_was_asked_for_after_it(club: Club, console: Console) -> None:

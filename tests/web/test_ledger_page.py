@@ -88,14 +88,13 @@ async def test_the_timeline_of_an_unopposed_election_reads_truly_and_keeps_its_f
         await expect(captions).to_have_text([conclusion])
 
 
-async def test_the_page_derives_a_meaning_that_the_server_leaves_out(pages, concluded):
+async def test_an_event_is_not_verified_if_the_server_leaves_out_its_meaning(pages, concluded):
     answer = (await pages.town.ask("GET", f"/api/ledger/events?kind=ElectionCancelled&election={concluded}")).json
     del answer["events"][0]["meaning"]
     async with pages.at("") as page:
         await page.route("**/api/ledger/events?before=*", lambda route: route.fulfill(json=answer | {"next": None}))
         await page.goto(f"{pages.url}/log/#{concluded}/no-such-group")
-        await expect(page.locator(".event")).to_contain_text("Verified")
-        await expect(page.locator(".event")).to_contain_text("ElectionConcluded")
+        await expect(page.locator(".event")).to_contain_text("the listed meaning is not that of the entry")
 
 
 @pytest.fixture(scope="module")

@@ -103,7 +103,7 @@ async def test_two_members_vote_on_one_phone_and_both_are_on_the_list(club: Club
         await expect(page.locator("h1")).to_have_text("You have already voted")
         await expect(page.locator("text=Save my receipt")).to_have_count(0)
     assert await polls.town.cast_count(election) == 2
-    async with console.at(f"{b64(election)}/attendance") as sue:
+    async with console.at(f"{b64(election)}/voters/began") as sue:
         await expect(sue.page.locator(".people li bdi")).to_have_text(["007 Ida Smith", "8 Jonas Smith"])
         await expect(sue.page.locator(".lead")).to_contain_text("2 of 3 took part")
         assert await flaws(sue.page) == []

@@ -27,15 +27,11 @@ TWO_ORGANISERS = """async (id) => {
 }"""
 
 
-@pytest.mark.parametrize("is_older_node", [False, True])
-async def test_the_list_is_read_again_only_after_another_organiser_takes_a_tick_back(town, console, is_older_node):
+async def test_the_list_is_read_again_only_after_another_organiser_takes_a_tick_back(town, console):
     election = await town.open_for([f"paper{number}@example.org" for number in range(4)], paper=True)
     async with console.at() as sue:
         reads = []
         await sue.page.route("**/paper", lambda route: reads.append(route) or route.continue_())
-        if is_older_node:
-            refusal = {"refusal": "BadParameter"}
-            await sue.page.route(lambda url: "since=" in url, lambda route: route.fulfill(status=400, json=refusal))
         assert await sue.page.evaluate(TWO_ORGANISERS, b64(election)) == ["0", "01", "012", "01", "1", "13"]
         assert len(reads) == 1
 

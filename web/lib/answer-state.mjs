@@ -37,9 +37,9 @@ export const ballotAnswer = (question, choice) =>
 
 /**
  * Lists a meeting's motions and contests in the order of its agenda.
- * @param {{motions: Schemas["MotionView"][], contests?: Schemas["ContestView"][]}} agenda @returns {Item[]}
+ * @param {{motions: Schemas["MotionView"][], contests: Schemas["ContestView"][]}} agenda @returns {Item[]}
  */
-export function itemsOf({ motions, contests = [] }) {
+export function itemsOf({ motions, contests }) {
   const motionItems = motions.map((motion) => {
     const contest = contests.find(({ id, vote }) => id === motion.contest && vote === motion.vote);
     const formerMotions = contest?.motions.filter((id) => !motions.some((other) => other.id === id)) ?? [];
@@ -61,7 +61,7 @@ export function itemsOf({ motions, contests = [] }) {
 export const answersIn = (form) => [...(form?.answers ?? []), ...(form?.contest_answers ?? [])];
 
 /** Returns what a member wrote in her own words. Other fields repeat her answers. @param {Pick<Schemas["ProxyView"], "directions" | "instructions">} [proxy] */
-export const ownText = (proxy) => proxy?.directions?.own_text ?? proxy?.directions?.text ?? proxy?.instructions ?? "";
+export const ownText = (proxy) => proxy?.directions?.own_text ?? proxy?.instructions ?? "";
 
 /** Returns the id of the item that was answered. @param {Answer} answer */
 export const itemId = (answer) => ("motion" in answer ? answer.motion : answer.contest);
@@ -70,7 +70,7 @@ export const itemId = (answer) => ("motion" in answer ? answer.motion : answer.c
 export function answersOn(item, answers) {
   const directAnswers = answers.filter((answer) => itemId(answer) === item.id);
   const relatedAnswers = answers.filter((answer) => item.relatives.includes(itemId(answer)));
-  // A form of version 0.7 can add a Yes or No without withdrawing her earlier marks.
+  // A form that leaves out `contest_answers` keeps her marks, so it can add a Yes or No beside them.
   return directAnswers.length && !("candidates" in item) ? directAnswers : [...directAnswers, ...relatedAnswers];
 }
 

@@ -56,7 +56,7 @@ const MOST_DECISIONS = 3;
  * @param {Schemas["MotionView"][]} motions The meeting's.
  * @param {Member[]} members
  * @param {(member: string) => Schemas["ProxyView"] | undefined} proxyOf
- * @param {Schemas["ContestView"][]} [contests] The meeting's.
+ * @param {Schemas["ContestView"][]} contests The meeting's.
  * @returns {ProxyBallot[]}
  */
 export function proxyBallots({ id, definition, withdrawn = {} }, motions, members, proxyOf, contests) {

@@ -60,15 +60,13 @@ export class Verifier {
     for (const [name, value] of Object.entries(headerOf(entry))) {
       demand(event[/** @type {keyof LedgerEvent} */ (name)] === value, `the listed ${name} is not that of the entry`);
     }
-    const meaning = meaningOf(entry);
-    demand(!event.meaning || event.meaning === meaning, "the listed meaning is not that of the entry");
+    demand(event.meaning === meaningOf(entry), "the listed meaning is not that of the entry");
     const { size, root, signers, servers } = await this.#signed(shown.checkpoint);
     const proof = shown.proof.map(unbase64url);
     demand(isIncluded(entry.leaf, event.index - 1, size, proof, root), "the entry is not in the signed log");
     const fields = shownFields(entry);
     const named = fields?.find(({ name }) => name === "election")?.value;
     demand(!election || !fields || named === election, "the entry belongs to another election");
-    event.meaning = meaning; // A node of an earlier version lists none.
     return { state: "verified", proof: { size, steps: proof.length, signers, servers }, fields };
   }
 

@@ -37,10 +37,7 @@ export async function loadItems(meeting) {
  * @param {Item[]} items @param {Parties} parties
  */
 export function answerable(items, { member, onPaper }) {
-  const offered = items.filter((item) => !("takes_answers" in item) || item.takes_answers);
-  const asked = offered.filter(
-    ({ ballot, groups }) => ballot && (!groups.length || groups.includes(member.group ?? "")),
-  );
+  const asked = items.filter(({ ballot, groups }) => ballot && (!groups.length || groups.includes(member.group ?? "")));
   const pending = asked.filter(({ state }) => onPaper || state !== "held");
   return [...new Map(pending.map((item) => [item.id, item])).values()];
 }

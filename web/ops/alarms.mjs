@@ -40,10 +40,10 @@ export function ownFault({ away, fault }) {
 
 /**
  * Adds what each node told the one that was asked about the cluster.
- * @param {Seen[]} nodes @param {import("#api").Schemas["MemberSummary"][]} [members] Earlier versions send none.
+ * @param {Seen[]} nodes @param {import("#api").Schemas["MemberSummary"][]} members
  * @returns {Seen[]}
  */
-export const withSummaries = (nodes, members = []) =>
+export const withSummaries = (nodes, members) =>
   nodes.map((node) => {
     const summary = members.find((member) => member.node === node.number);
     const fault = summary?.fault ?? undefined;

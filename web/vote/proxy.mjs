@@ -193,7 +193,7 @@ export class Proxies extends Work {
 
   /** Says what has become of this member's last offer, if it was not accepted. @param {Member} member */
   #endedOffer(member) {
-    const offer = this.#shown.ended_offers?.find(({ voter }) => voter === member.id);
+    const offer = this.#shown.ended_offers.find(({ voter }) => voter === member.id);
     if (!offer) return nothing;
     const text = html`${this.#hasSeveralVotes ? html`<span class="whose-line">${asWritten(nameAndNumber(member))}</span>` : nothing}
       ${parts(`proxy.ended.${offer.cause}`, { name: asWritten(labelOf(offer.holder) || "–") })}
@@ -265,7 +265,7 @@ export class Proxies extends Work {
   /** What this member has written to the holder, apart from her answers. @param {string} member */
   instructionsOf(member) {
     const proxy = this.givenBy(member);
-    const text = proxy?.directions?.own_text ?? proxy?.directions?.text ?? proxy?.instructions;
+    const text = proxy?.directions?.own_text ?? proxy?.instructions;
     return text
       ? notice({ title: t("proxy.instructions"), text: html`<span class="text" dir="auto">${text}</span>` })
       : nothing;

@@ -1,15 +1,12 @@
 """Pauses together with further rounds, second restores, committees, paper and the last release."""
 
-import asyncio
-import subprocess
-import sys
 from datetime import UTC, datetime
 from unittest.mock import patch
 
 import pytest
 
 from ballot.client.organiser import Organiser
-from ballot.ledger.format.base64url import b64, unb64
+from ballot.ledger.format.base64url import unb64
 from ballot.mail.notices import moment
 from ballot.projections.jobs.mailing import Mailing
 from ballot.replay.audit.show import election_lines
@@ -18,7 +15,6 @@ from tests.support.drafting import Vote, contest, winners
 from tests.support.in_process import InProcessCluster
 from tests.support.minutes import minutes_text
 from tests.support.pausing import first_round, mail_to, open_with, post, wait_a_day
-from tests.support.releases import RELEASE, unpack
 from tests.support.restoring import back_up_town, restore_town
 from tests.support.town import refusal, running_town
 
@@ -221,7 +217,7 @@ async def test_a_member_on_paper_loses_no_vote_with_her_proxy(town):
     assert (await town.audit()).passed
 
 
-async def test_the_audit_says_which_elections_were_running_and_the_last_release_passes_the_others(town, tmp_path):
+async def test_the_audit_says_which_elections_were_running(town):
     earlier, [voter] = await open_with(town, 1, title="Earlier")
     await voter.vote(earlier, 0)
     await town.counted(earlier)
@@ -238,10 +234,3 @@ async def test_the_audit_says_which_elections_were_running_and_the_last_release_
     assert [warning in texts[title] for title in ("Earlier", "Resumed", "Paused")] == [False, True, True]
     assert texts["Paused"].startswith("Paused (paused after a restore)")
     assert "nobody could claim" in texts["Resumed"] and "only claims expose" not in texts["Resumed"]
-
-    (tmp_path / "export").write_bytes(await town.export())
-    release = unpack(RELEASE, tmp_path / "release")
-    for election, status in (earlier, 0), (resumed, 3):
-        command = [sys.executable, "-m", "ballot", "replay", "audit", "export", f"--election={b64(election)}"]
-        audit = await asyncio.to_thread(subprocess.run, command, env=release, cwd=tmp_path, capture_output=True)
-        assert audit.returncode == status, audit.stdout

@@ -1,8 +1,5 @@
 """A restore repeats a vote as its organiser would, and tells everybody why."""
 
-import asyncio
-import subprocess
-import sys
 from dataclasses import replace
 from datetime import UTC, datetime
 from random import Random
@@ -21,7 +18,6 @@ from tests.support.in_process import InProcessCluster
 from tests.support.mail import text_of
 from tests.support.minutes import minutes_text
 from tests.support.mix_town import open_mixnet
-from tests.support.releases import unpack
 from tests.support.restoring import restart_town, restore_town
 from tests.support.town import running_town
 from tests.support.waiting import until
@@ -35,7 +31,6 @@ MEMBERS = ["Kim", "Lou", "Max"]
 CHAIR = contest("Chair", *NAMES)
 DEADLINE = in_days(9).replace(microsecond=0)
 REMINDER = in_days(5).replace(microsecond=0)
-RELEASE_0_7_0 = "66dae05d"
 
 
 @pytest.fixture
@@ -283,13 +278,13 @@ async def test_a_refused_repeat_is_reported_and_can_be_made_by_hand(town, commit
 
 
 @pytest.mark.extended
-async def test_the_committee_is_told_about_dates_codes_and_trustees_and_0_7_0_passes_the_log(town, committee, tmp_path):
+async def test_the_committee_is_told_about_dates_codes_and_trustees(town, committee):
     scheduled = await committee.opened(title="Later", contests=[CHAIR], opens_at=in_days(1).isoformat())
     coded = await Coded.opened(town, opens_at=in_days(1).isoformat())
     mixed, _ = await open_mixnet(town, [committee.voters[0].email], n=1, title="Mixed")
     await (await committee.add_vote(await committee.meeting(), contests=[CHAIR])).open()
     await town.open_for([committee.voters[0].email], opens_at=in_days(1).isoformat())
-    later_mixed, _ = await open_mixnet(town, [committee.voters[0].email], n=1, opens_at=in_days(1).isoformat())
+    await open_mixnet(town, [committee.voters[0].email], n=1, opens_at=in_days(1).isoformat())
     report = await restore_town(town)
     assert '"Later" had not begun' in report and "COULD NOT" not in report
     draft = await scheduled.get()
@@ -307,11 +302,3 @@ async def test_the_committee_is_told_about_dates_codes_and_trustees_and_0_7_0_pa
     await signed_in(town, coded.voter_key(coded.voters[0]), unb64(with_codes.id))
 
     assert (await town.audit()).passed
-    # The audit of 0.7.0 crashes while a vote of these two schemes is a draft again, whoever made it one.
-    await scheduled.open()
-    await town.organiser.open(later_mixed)
-    (tmp_path / "log").write_bytes(await town.export())
-    command = [sys.executable, "-m", "ballot", "replay", "audit", "log", "--genesis", town.cluster.genesis.hash.hex()]
-    release = unpack(RELEASE_0_7_0, tmp_path / "release")
-    audit = await asyncio.to_thread(subprocess.run, command, env=release, cwd=tmp_path, capture_output=True, text=True)
-    assert audit.returncode == 0 and "PASS" in audit.stdout, audit.stdout + audit.stderr

@@ -66,7 +66,8 @@ async def test_every_method_is_directed_and_checked_like_its_ballot(town):
     await voters.save(answers)
     form = (await voters.proxy())["directions"]
     assert [answer["marks"] for answer in form["contest_answers"]] == [answer["marks"] for answer in answers]
-    assert form["text"].split("\n") == [f"[{ballot.question['text']} → {ballot.summary}]" for ballot in BALLOTS]
+    summary = (await voters.proxy())["instructions"].split("\n")
+    assert summary == [f"[{ballot.question['text']} → {ballot.summary}]" for ballot in BALLOTS]
 
     invalid = [[marking(own, **ballot.invalid_marks)] for own, ballot in zip(agenda, BALLOTS, strict=True)]
     invalid += [[marking(agenda[2], "Ann", "Ann")], [answers[0] | {"marks": [{"candidate": "k9"}]}], answers[:1] * 2]
@@ -95,7 +96,7 @@ async def test_answers_are_private_and_end_with_the_proxy(town):
     assert (given["directed"], given["contests_directed"], given["instructions"]) == (False, False, "Hello")
 
 
-async def test_an_older_form_keeps_the_answers_and_does_not_repeat_their_summary(town):
+async def test_instructions_keep_the_answers_and_do_not_repeat_their_summary(town):
     voters = await with_proxy(town)
     await voters.add(title="Business", questions=[question("Board", "Ann", "Ben"), MOTION])
     [board] = await voters.contests()
@@ -105,13 +106,13 @@ async def test_an_older_form_keeps_the_answers_and_does_not_repeat_their_summary
     assert refusal.refusal == "MalformedBody"
     await voters.save([marking(board, "Ben")], text=words)
     form = (await voters.proxy())["directions"]
-    assert (form["text"], form["own_text"]) == (f"[Board → Ben]\n{words}", words)
+    assert form["own_text"] == words
 
     await voters.instruct((await voters.proxy())["instructions"])
     assert (await voters.proxy())["directions"] == form
-    await voters.save(None, [answer_to(accounts, "no")], f"{form['text']}!")
+    await voters.save(None, [answer_to(accounts, "no")], f"[Board → Ben]\n{words}!")
     edited = (await voters.proxy())["directions"]
-    assert (edited["text"], edited["answers"][0]["answer"]) == (f"{form['text']}!", "no")
+    assert (edited["own_text"], edited["answers"][0]["answer"]) == (f"{words}!", "no")
     await voters.instruct("[Board → Ben, or else Ann]")
     assert (await voters.proxy())["instructions"] == "[Board → Ben]\n[Board → Ben, or else Ann]"
     await voters.instruct("")
@@ -291,9 +292,9 @@ async def test_with_codes_the_signature_covers_each_mark_and_an_older_form_keeps
         assert (await refused(request)).refusal == "BadSignature"
     await direct(ask, assembly.id, ada.id, [], "Thanks.", key=key, contest_answers=answers)
     stored = await form()
-    await direct(ask, assembly.id, ada.id, [], stored["text"], key=key)
+    await direct(ask, assembly.id, ada.id, [], stored["own_text"], key=key)
     assert await form() == stored
     paper = {"key": assembly.organiser.key, "on_paper": True, "contest_answers": [marking(board, "Cyd")]}
     await direct(assembly.ask, assembly.id, ada.id, [], **paper)
-    assert (await form())["text"] == "[Board → Cyd]"
+    assert [mark["name"] for mark in (await form())["contest_answers"][0]["marks"]] == ["Cyd"]
     assert not (await town.audit()).findings

@@ -61,7 +61,7 @@ async def test_a_holder_who_was_replaced_cannot_agree_and_a_giver_cannot_be_name
     assert (await residents.proxies(residents.bo))["named_holder"] is None
 
 
-async def test_only_member_and_holder_read_the_answers_and_older_programs_get_a_text(town):
+async def test_only_member_and_holder_read_the_answers_and_instructions_summarise_them(town):
     residents = await (await Residents.called(town, language="de")).with_adas_proxy()
     committee, meeting = residents.committee, residents.meeting
     await committee.add_vote(meeting, questions=[ROOF, question("Secretary", "Colin", "Priya"), MOTION])
@@ -69,7 +69,7 @@ async def test_only_member_and_holder_read_the_answers_and_older_programs_get_a_
     for ask in (residents.ada, residents.margaret):
         [given] = (await residents.proxies(ask))["proxies"]
         assert [answer["answer"] for answer in given["directions"]["answers"]] == ["no"]
-        assert given["directions"]["text"] == "Priya, please."
+        assert given["directions"]["own_text"] == "Priya, please."
         assert given["instructions"] == f"{ROOF['text']} → Nein\nPriya, please."
     [given] = (await committee.ask("GET", f"/elections/{meeting}/proxies"))["proxies"]
     assert (given["directed"], given["directions"], given["instructions"]) == (True, None, None)

@@ -1,8 +1,6 @@
 """Interim backups neither displace, postpone nor hide the usual ones, and take only their share of the time."""
 
 import shutil
-import subprocess
-import sys
 from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 
@@ -11,9 +9,8 @@ from msgspec.structs import replace
 
 from ballot.host import checks, doctor, interim, service
 from ballot.host.config import HostConfig, HostError, HostFolder
-from ballot.host.retention import DAYS_KEPT, BackupRecord, ElectionSteps, is_due, newest_beside, outdated, records_in
+from ballot.host.retention import DAYS_KEPT, BackupRecord, ElectionSteps, is_due, newest_beside, outdated
 from tests.support.hosting import NAME, store_backup
-from tests.support.releases import RELEASE, unpack
 
 START = datetime(2027, 3, 1, tzinfo=UTC)
 HOUR, DAY = 60, 24 * 60
@@ -131,26 +128,3 @@ def test_the_doctor_says_when_a_low_disk_stops_them(tmp_path, monkeypatch) -> No
     assert "every 10 min" in doctor._interim(folder, CONFIG)
     with pytest.raises(checks.Advice, match=f"less than 15% of the disk is free at {disk}"):
         doctor._interim(folder, replace(CONFIG, backups=str(disk)))
-
-
-LAST_RELEASE = """
-import sys
-from pathlib import Path
-from ballot.host.config import HostFolder
-from ballot.host.retention import outdated, records_in
-folder = HostFolder(Path(sys.argv[1]))
-*earlier, newest = records_in(folder.own_backups)
-print(hasattr(folder.config(), "backup_every"), *(record.name for record in outdated(earlier, newest)))"""
-
-
-@pytest.mark.slow
-def test_the_last_release_reads_the_folder_and_deletes_them_after_the_election(tmp_path) -> None:
-    (folder := HostFolder(tmp_path / "data")).make()
-    folder.save(replace(CONFIG, backup_every=5))
-    for record in (usual(0), frequent(10), frequent(20), usual(30)):
-        store_backup(folder.own_backups, record)
-    assert len(records_in(folder.own_backups)) == 4
-    (source := tmp_path / "release").mkdir()
-    command = [sys.executable, "-c", LAST_RELEASE, str(folder.path)]
-    output = subprocess.check_output(command, env=unpack(RELEASE, source), cwd=source, text=True)
-    assert output.split() == ["False", frequent(10).name, frequent(20).name]

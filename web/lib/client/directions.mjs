@@ -71,7 +71,7 @@ export async function directionsFor(meeting, proxy, form, key) {
 }
 
 /**
- * Builds the request for a whole form. One without answers is sent as plain instructions, which older servers know too.
+ * Builds the request for a whole form. One without answers is sent as plain instructions.
  * `route` is the end of its path.
  * @param {string} election @param {Parameters<typeof directionsFor>[1]} proxy
  * @param {Parameters<typeof directionsFor>[2]} form @param {Parameters<typeof directionsFor>[3]} key

@@ -32,7 +32,7 @@ function asksAtLeastHalf({ needs }) {
 }
 
 /**
- * The short form where it means the same, because earlier versions know only that. In it a tied motion always fails.
+ * Uses the short form where it means the same. In it a tied motion always fails.
  * @param {string} method @param {Rules} rules @param {string[]} allowed The rules of the short form that may be used.
  * @returns {Rules}
  */

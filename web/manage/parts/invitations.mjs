@@ -14,7 +14,7 @@ export const inviteTheRest = (path, reason = "") =>
   });
 
 /**
- * Goes with the invitations, which must not fail for it, as during an upgrade. An earlier choice stands.
+ * Goes with the invitations, which must not fail if this is refused. An earlier choice stands.
  * Throws NoAnswer.
  * @param {`/api/elections/${string}`} path @param {{paper?: boolean, count_waits?: boolean, counts_at?: string | null}} [election]
  */
