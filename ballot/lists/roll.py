@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from ..voting.franchise import MAX_WEIGHT_CLASSES
 from . import sheet, workbook
-from .cells import bare, is_address
+from .cells import is_address
 from .columns import ALL, Chosen, Listing, divide, fit, has_at, has_headings, names_members
 from .columns import UnclearColumns as UnclearColumns
 from .recipients import are_recipients, has_field, unwrapped
@@ -22,7 +22,6 @@ MOST_WEIGHTS = MAX_WEIGHT_CLASSES
 """Each weight in each group has its own key, and so a ballot shows both."""
 MAX_LINES = 1_100_000
 """Of one file: as many as a roll has voters, and some that name nobody."""
-OLD_ENCODING = "windows-1252"
 _INTENDED = ("ineligible", "hidden", "title", "twice")
 """The causes for which a line is left out although nothing is wrong with it."""
 _NAMING = ("email", "number", "name", "first_name", "infix", "other_name")
@@ -35,17 +34,7 @@ def read_roll(data: bytes, charset: str = "", chosen: Chosen = _NOTHING_CHOSEN) 
         sheets = sheet.worksheets(data, MAX_LINES)
         longest = max((len(one.rows) for one in sheets.values() if _names_voters(one.rows)), default=MAX_LINES)
         return _read(sheet.choose(sheets, chosen.sheet, lambda rows: _may_be_the_list(rows, longest)), chosen)
-    try:
-        text = sheet.decode(data, charset)
-    except sheet.WhichEncoding:
-        upload = _read_text(data.decode(OLD_ENCODING, "replace"), chosen)
-        written = [member.written for member in upload.members]
-        written += [one.value for one in upload.refused if one.cause == "address"]
-        if not all(bare(email).isascii() for email in written):
-            raise
-        upload.assumed = OLD_ENCODING
-        return upload
-    return _read_text(text, chosen)
+    return _read_text(sheet.decode(data, charset), chosen)
 
 
 def _names_voters(rows: list[Row]) -> bool:

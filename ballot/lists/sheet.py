@@ -1,7 +1,7 @@
 """Reads tables as people and spreadsheets save them: from bytes to rows of cells.
 
 Marks in the file are followed: a byte-order mark, or `sep=;` on the first line. Titles above the headings and empty
-lines are skipped. Without a mark, an old encoding is never guessed.
+lines are skipped. An encoding is never guessed.
 """
 
 import codecs
@@ -44,7 +44,12 @@ class SheetError(ValueError):
 
 
 class WhichEncoding(SheetError):
-    """The file is not UTF-8, and nobody has said what it is."""
+    """The file is not UTF-8, and nobody has said what it is. `option` is the way to say so."""
+
+    def __init__(self, line: int, option: str = "--encoding NAME") -> None:
+        examples = "windows-1252 (Western European), windows-1250 (Central European) or utf-16le"
+        advice = f"save the file as UTF-8, or state its encoding with {option}, such as {examples}"
+        super().__init__(line, f"not UTF-8: {advice}")
 
 
 class TooManyLines(SheetError):
@@ -70,23 +75,21 @@ class Sheet:
 
 
 def decode(data: bytes, charset: str = "") -> str:
-    """Decodes a file by its byte-order mark, otherwise by `charset`. Raises SheetError."""
+    """Decodes a file by its byte-order mark, otherwise by `charset`, otherwise as UTF-8. Raises SheetError."""
     for start, name in _OTHER_FILES.items():
         if data.startswith(start):
             raise SheetError(0, f"this is {name}: save the table as CSV (UTF-8)")
-    marked = next(((mark, name) for mark, name in _MARKS.items() if data.startswith(mark)), None)
-    mark, encoding = marked or (b"", _known(charset))
-    if not marked and not encoding.startswith("utf-16") and b"\0" in data:
-        raise SheetError(0, "this looks like UTF-16 without its mark: save the file as UTF-8")
+    mark = next(filter(data.startswith, _MARKS), b"")
+    encoding = _MARKS[mark] if mark else _known(charset)
+    if not mark and not encoding.startswith("utf-16") and b"\0" in data:  # UTF-16 can pass for any other encoding.
+        raise WhichEncoding(0)
     try:
-        return data[len(mark) :].decode(encoding)
+        return data.removeprefix(mark).decode(encoding)
     except UnicodeDecodeError as error:
-        line = data.count(b"\n", 0, error.start) + 1
-        if encoding == "utf-8":
-            kind = SheetError if marked or charset else WhichEncoding
-            reason = "not UTF-8, perhaps Windows-1252: save the file as UTF-8, or state its encoding"
-            raise kind(line, reason) from error
-        raise SheetError(line, f"not {encoding}, as the file is said to be") from error
+        line = data.count(b"\n", 0, len(mark) + error.start) + 1
+        if mark or charset:
+            raise SheetError(line, f"not {encoding}, as the file is said to be") from error
+        raise WhichEncoding(line) from error
 
 
 def _known(charset: str) -> str:

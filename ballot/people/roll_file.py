@@ -16,7 +16,7 @@ from ..lists.doubts import mark_distinct
 from ..lists.headings import means
 from ..lists.members import RollMember
 from ..lists.roll import MOST_WEIGHTS, read_roll
-from ..lists.sheet import SheetError, WhichEncoding, WhichSheet
+from ..lists.sheet import SheetError, WhichSheet
 from ..lists.upload import Upload, Weights
 from ..lists.weights import MARKS
 from ..replay.terminal import say
@@ -204,8 +204,6 @@ def read_list(data: bytes, encoding: str, chosen: Chosen) -> Upload:
         raise NobodyAdded(f"{error}. Choose with {how}") from error
     except WhichSheet as error:
         raise NobodyAdded(f"{error}. Choose with --sheet NAME") from error
-    except WhichEncoding as error:
-        raise NobodyAdded(f"{error}, as in --encoding windows-1252") from error
     except SheetError as error:
         raise NobodyAdded(str(error)) from error
     if (count := len(upload.franchises)) > MOST_WEIGHTS:
@@ -217,10 +215,6 @@ def read_list(data: bytes, encoding: str, chosen: Chosen) -> Upload:
 def reading(upload: Upload) -> Iterator[str]:
     """Which column became what, whose lines were added up, and what the members come to."""
     members = upload.members
-    if upload.assumed:
-        example = next((f": is {one.name} spelled right?" for one in members if not one.name.isascii()), "")
-        doubt = example or ", on which no address depends"
-        yield f"not UTF-8: read as {upload.assumed}{doubt} (--encoding chooses another)"
     for column in upload.columns:
         yield f"column {column.number} ({column.heading or column.example}): {_role(column)}"
     for one in members:

@@ -359,7 +359,6 @@ TOUR_ANSWERS: dict[str, Example] = {
         "unread": [],
         "columns": [],
         "weights": {"least": 1, "most": 2, "sum": 3},
-        "assumed": "",
         "added_up": 0,
         "warnings": [],
     },

@@ -77,10 +77,10 @@ def test_the_command_says_whose_lines_it_added_up() -> None:
 
 def test_a_club_has_all_its_members_and_groups_only_if_a_question_names_one() -> None:
     data = (ROLLS / "rowing-club.csv").read_bytes()
-    upload = read_roll(data)
+    upload = read_roll(data, "windows-1252")
     assert (len(upload.members), upload.refused, upload.sharing, len(upload.voters)) == (60, [], 2, 56)
     assert str(upload.members[30]) == "1031 Gül Haddad" and not any(one.group for one in upload.members)
-    grouped = read_roll(data, chosen=Chosen(groups=frozenset({"Juniors"})))
+    grouped = read_roll(data, "windows-1252", Chosen(groups=frozenset({"Juniors"})))
     assert {one.group for one in grouped.members} == {"Masters", "Juniors", "Touring"}
 
 

@@ -18,6 +18,7 @@ from tests.stories.trustees import Trustee, agree_to_count, fingerprint_on
 from tests.support.hosting import ADMIN, needs_partners
 from tests.support.pages.codes import open_letters
 from tests.support.waiting import PATIENCE_S
+from tests.web.list_table import choose_spelling
 from tests.web.shots import MISSING, PROGRAM, flaws
 
 pytestmark = [pytest.mark.cluster, needs_partners, pytest.mark.extended]
@@ -91,6 +92,7 @@ class Club:
             await page.get_by_role("link", name=TITLE).click()
             await console.change(page, "voters")
             await page.get_by_label("Open a file").set_input_files(MEMBERS)
+            await choose_spelling(page, "Western European")
             await says(page, "Same address, different names", "No email address")
             await press(page, "Put 60 voters on the roll")
             await says(page, "The roll: 60 voters")

@@ -93,7 +93,9 @@ FORMS = {
     "Unicode text": Case(kept("r04-unicode-text"), {ADA: 2}),
     "a line break after an address": Case(kept("r06-line-break-in-cell"), {ADA: 2, GRACE: 1}),
     "a line that names the separator": Case(kept("r13-sep-line"), {ADA: 2}),
-    "names in an old encoding": Case(f"Nr.;Name;E-Mail\r\n1001;Gül Müller;{A}".encode("cp1252"), {A: 1}),
+    "names in an old encoding": asking(
+        f"Nr.;Name;E-Mail\r\n1001;Gül Müller;{A}".encode("cp1252"), {A: 1}, encoding="windows-1252"
+    ),
     "an address in an old encoding": asking(
         "email\nkurt@müller.example".encode("cp1252"), {"kurt@xn--mller-kva.example": 1}, encoding="windows-1252"
     ),

@@ -18,6 +18,11 @@ async def use_column(page: Page, heading: str, use: str) -> None:
     await page.locator(f".list-table th[abbr='{heading}'] select").select_option(use)
 
 
+async def choose_spelling(page: Page, encoding: str) -> None:
+    """Says how a file is read that is not Unicode, such as "Western European"."""
+    await page.locator(".spellings").get_by_label(encoding).check()
+
+
 async def answer(page: Page, band: str, label: str) -> None:
     """Settles a band such as "sameName" or "values"."""
     await page.locator(f"#list-{band} .band").get_by_label(label).check()

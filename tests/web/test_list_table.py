@@ -37,6 +37,22 @@ async def stored_voters(console: Console, election: str) -> list[dict]:
     return [voter async for voter in console.town.organiser.voters(unb64(election))]
 
 
+async def test_a_file_that_is_not_unicode_is_read_in_the_spelling_that_the_organiser_picks(console: Console) -> None:
+    text = "Name;E-Mail\r\nJózef Król;jozef@example.org\r\nŁukasz Wałęsa;lukasz@example.org\r\n"
+    file = {"name": "members.csv", "mimeType": "text/csv", "buffer": text.encode("windows-1250")}
+    async with console.at(FORM) as sue:
+        page = sue.page
+        await page.set_input_files("input[type=file]", file)
+        await says(page, "Which spelling is right?", "£ukasz Wa³êsa", "0 will get a vote")
+        await look(page, "list-spellings")
+        await leave_table(page)
+        await expect(page.locator(".spellings input").first).to_be_focused()
+        await page.get_by_role("radio", name="Łukasz Wałęsa").check()
+        await expect(row_in(page, "all", "lukasz@example.org")).to_contain_text("Łukasz Wałęsa")
+        await says(page, "2 will get a vote")
+        await look(page, "list-spelling-chosen")
+
+
 async def test_the_allotments_need_one_upload_and_keep_their_answers_over_a_reload(console: Console) -> None:
     async with console.at(FORM) as sue:
         page = sue.page

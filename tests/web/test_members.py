@@ -13,7 +13,7 @@ from tests.support.pages.club import Club
 from tests.support.pages.club import club as club
 from tests.support.town import FRUIT
 from tests.web.console import Console
-from tests.web.list_table import NEXT_STEP, answer, row_in
+from tests.web.list_table import NEXT_STEP, answer, choose_spelling, row_in
 from tests.web.polls import HARBOUR, Polls, cast, choose
 from tests.web.shots import flaws
 
@@ -32,6 +32,7 @@ async def test_a_clubs_list_is_read_searched_filtered_and_corrected(club: Club, 
     async with console.at(f"{await club.draft()}/voters") as sue:
         page, people = sue.page, sue.page.locator(".people li")
         await page.set_input_files("input[type=file]", ROLLS / "rowing-club.csv")
+        await choose_spelling(page, "Western European")
         await expect(page.locator(".action-bar")).to_contain_text("60 will get a vote")
         await expect(page.locator(".action-bar")).to_contain_text("57 by email and 3 on paper or by letter")
         await page.select_option("#column-5", "group")

@@ -15,7 +15,6 @@ import { decode, isWorkbook, textRows, Unclear, worksheets } from "./sheet.mjs";
  * @typedef {string | Uint8Array | Map<string, Worksheet>} Source Pasted text, the bytes of a text file, or a workbook.
  */
 
-const OLD_ENCODING = "windows-1252";
 const TOP_ROWS = 21;
 const SAMPLE_ROWS = 1000;
 
@@ -23,8 +22,8 @@ const SAMPLE_ROWS = 1000;
 export const sourceOf = async (bytes) => (isWorkbook(bytes) ? worksheets(bytes) : bytes);
 
 /**
- * Returns the rows of the list, and notes in `reading` which sheet and encoding it took. Throws Unclear.
- * @param {{sheet: string, assumed: string}} reading @param {Source} source @param {Chosen} chosen @returns {Sheet}
+ * Returns the rows of the list, and notes in `reading` which sheet it took. Throws Unclear.
+ * @param {{sheet: string}} reading @param {Source} source @param {Chosen} chosen @returns {Sheet}
  */
 export function sheetOf(reading, source, chosen) {
   if (typeof source === "string") return textSheet(source);
@@ -32,13 +31,7 @@ export function sheetOf(reading, source, chosen) {
     reading.sheet = chosen.sheet || chooseSheet(source);
     return source.get(reading.sheet) ?? { rows: [] };
   }
-  try {
-    return textSheet(decode(source, chosen.encoding));
-  } catch (error) {
-    if (!(error instanceof Unclear) || error.what !== "encoding" || chosen.encoding) throw error;
-    reading.assumed = OLD_ENCODING;
-    return textSheet(new TextDecoder(OLD_ENCODING).decode(source));
-  }
+  return textSheet(decode(source, chosen.encoding));
 }
 
 /** @param {string} text @returns {Sheet} */

@@ -39,7 +39,7 @@ async def family(town: Town) -> tuple[Account, bytes, str]:
 
 async def test_a_clubs_list_is_found_again_and_adds_nobody_twice(town: Town) -> None:
     election, data = await town.draft([]), (ROLLS / "rowing-club.csv").read_bytes()
-    first, again = [await town.organiser.upload_csv(election, data) for _ in range(2)]
+    first, again = [await town.organiser.upload_csv(election, data, encoding="windows-1252") for _ in range(2)]
     assert (first["accepted"], first["refused"], again["already"], again["roll_size"]) == (60, [], 60, 60)
     assert await names(town, election, find="MULLER gül") == ["Gül Müller"]
     assert await names(town, election, find="the.smiths@") == ["Ida Smith", "Jonas Smith"]

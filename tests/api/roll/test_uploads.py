@@ -38,7 +38,7 @@ def test_an_upload_that_cannot_be_read_is_refused(media: str, data: bytes, refus
 
 def test_an_old_code_page_is_read_where_it_is_stated_and_never_guessed() -> None:
     data = (ROLLS / "r05-latin1.csv").read_bytes()
-    with pytest.raises(Refused, match="line 3: not UTF-8, perhaps Windows-1252: save the file as UTF-8"):
+    with pytest.raises(Refused, match="line 3: not UTF-8: save the file as UTF-8"):
         read_upload("text/csv", data)
     assert read_upload("text/csv", data, "windows-1252").refused[0].value == "m\u00fcller@example.org"
     for charset in ("klingon", "zip", "unicode_escape", "x" * 1000):

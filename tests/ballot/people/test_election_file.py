@@ -41,7 +41,7 @@ def test_a_byte_order_mark_is_followed(encoding: str, tmp_path: Path) -> None:
 
 def test_an_old_encoding_is_named_and_read_once_it_is_stated(tmp_path: Path) -> None:
     (tmp_path / "e.json").write_text(EXAMPLE.replace("Board", "Présidence"), "cp1252")
-    with pytest.raises(ElectionFileError, match="line 2: not UTF-8, perhaps Windows-1252"):
+    with pytest.raises(ElectionFileError, match=r"line 2: not UTF-8.* --encoding NAME"):
         read_election(tmp_path / "e.json")
     assert read_election(tmp_path / "e.json", "windows-1252").title.startswith("Présidence")
 

@@ -83,7 +83,7 @@ DROP = ("--rule", "drop_in_round_1=UWI")
         ("15-typed-twice.blt", "irv", "elected: Mira   margin: 1"),
         ("16-batch-edge.csv", "irv", "elected: Joon   margin: 2"),
         ("17-comma-and-quote-in-names.csv", "irv", "elected: Mira   margin: 1"),
-        ("18-latin1.csv", "irv", "line 2: not UTF-8, perhaps Windows-1252: save the file as UTF-8, or state its encod"),
+        ("18-latin1.csv", "irv", "line 2: not UTF-8: save the file as UTF-8, or state its encoding with --encoding"),
         ("18b-utf16.csv", "irv", "elected: M\u00fcller   margin: 1"),
         ("19-bom-crlf-unicode.blt", "stv", "elected: \u0141ucja, \u0398\u03ac\u03bb\u03b5\u03b9\u03b1   margin: 1"),
         ("20-no-final-zero.blt", "irv", "line 2: a ballot is a count, preferences, and 0"),

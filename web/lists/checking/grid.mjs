@@ -3,7 +3,6 @@
 
 import { bare, isAddress, nameBeside } from "../cells.mjs";
 import { columnsOf, divide, hasHeadings, namesAddresses } from "../columns.mjs";
-import { isAscii } from "../members.mjs";
 import { addressesIn, areRecipients, recipients } from "../recipients.mjs";
 import { Unclear } from "../sheet.mjs";
 import { sheetOf } from "../source.mjs";
@@ -31,7 +30,6 @@ import { sheetOf } from "../source.mjs";
  * @property {Row[]} topRows Those that could have the headings.
  * @property {boolean} isRecipients The columns were made here, of names and addresses that stood together.
  * @property {string} sheet
- * @property {string} assumed The encoding that was guessed, if the file is not UTF-8.
  * @property {Unclear | null} doubt About the "sheet" or the "encoding", or why the "file" or its "size" is of no use.
  */
 
@@ -42,20 +40,16 @@ const UP_TO_ADDRESS = /[^@]*@\S*(?:[^@]*$)?/g;
 
 /** @param {Source | Unclear} source @param {Layout} layout @returns {Grid} */
 export function readGrid(source, layout) {
-  const origin = { sheet: "", assumed: "" };
+  const origin = { sheet: "" };
   try {
     if (source instanceof Unclear) throw source;
     const grid = gridOf(sheetOf(origin, source, layout), layout);
-    const isGarbled = origin.assumed && grid.rows.some(hasSpecialAddress);
-    return { ...grid, ...origin, doubt: isGarbled ? new Unclear("encoding") : null };
+    return { ...grid, ...origin, doubt: null };
   } catch (error) {
     if (!(error instanceof Unclear)) throw error;
     return { ...gridOf({ rows: [] }, {}), ...origin, doubt: error };
   }
 }
-
-/** @param {Row} row */
-const hasSpecialAddress = ({ cells }) => cells.some((cell) => isAddress(cell) && !isAscii(bare(cell)));
 
 /** @param {Sheet} sheet @param {Layout} layout */
 function gridOf(sheet, { headingLine, isEveryAddress }) {

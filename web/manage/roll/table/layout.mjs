@@ -1,15 +1,18 @@
 // @ts-check
 // What concerns the file as a whole: its sheet, its encoding, and where its headings are.
 
-import { field, notice } from "../../../ui/components.mjs";
+import { spellingsOf } from "../../../lists/encodings.mjs";
+import { asWritten, choice, field, notice } from "../../../ui/components.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 
 /** @import { UnsentList } from "../unsent-list.mjs" */
 
-const ENCODINGS = [1252, 1250, 1251, 1253, 1254, 1255, 1256, 1257].map((page) => `windows-${page}`).concat("macintosh");
 const EVERY_ADDRESS = "every";
 const MAX_PREVIEW_LENGTH = 50;
+
+/** Each file is searched only once. @type {WeakMap<Uint8Array, ReturnType<typeof spellingsOf>>} */
+const knownSpellings = new WeakMap();
 
 /** Says how many rows the list has, and where its headings are. @param {UnsentList} list */
 export function layoutSentence({ kept, result: { grid } }) {
@@ -21,7 +24,7 @@ export function layoutSentence({ kept, result: { grid } }) {
 
 /** Draws the fields for all this if they are asked for, and otherwise only one that is in doubt. @param {UnsentList} list @param {boolean} isAskedFor */
 export function layoutFields(list, isAskedFor) {
-  const { doubt, sheet, assumed } = list.result.grid;
+  const { doubt, sheet } = list.result.grid;
   const { source, choices } = list.kept;
   const values = { names: doubt?.among.join(", ") ?? "", most: doubt?.among[0] };
   const question = doubt && t(`voters.ask.${doubt.why || doubt.what}`, values);
@@ -29,26 +32,45 @@ export function layoutFields(list, isAskedFor) {
   if (!doubt && !isAskedFor && !choices.sheet && !choices.encoding) return nothing;
   /** @type {[string, string][]} */
   const sheets = source instanceof Map ? [...source.keys()].map((name) => [name, name]) : [];
-  /** @type {[string, string][]} */
-  const encodings = ENCODINGS.map((name) => [name, t(`voters.encoding.${name}`)]);
-  const encoding = doubt?.what === "encoding" ? "" : choices.encoding || assumed;
+  const needsEncoding = source instanceof Uint8Array && (choices.encoding || doubt?.what === "encoding");
   return html`<div class="list-layout ${doubt ? "asks" : ""}" id="list-layout">
     ${question ? html`<p>${question}</p>` : nothing}
-    ${sheets.length > 1 || doubt?.what === "sheet" ? menu(list, "sheet", sheet, sheets) : nothing}
-    ${encoding || doubt?.what === "encoding" ? menu(list, "encoding", encoding, encodings) : nothing}
+    ${sheets.length > 1 || doubt?.what === "sheet" ? sheetMenu(list, sheet, sheets) : nothing}
+    ${needsEncoding ? spellingChoices(list, source) : nothing}
     ${isAskedFor && !doubt ? headingsMenu(list) : nothing}
   </div>`;
 }
 
-/** @param {UnsentList} list @param {"sheet" | "encoding"} what @param {string} value @param {[string, string][]} options */
-function menu(list, what, value, options) {
+/** @param {UnsentList} list @param {string} value @param {[string, string][]} options */
+function sheetMenu(list, value, options) {
   return field({
-    name: `list-${what}`,
-    label: t(`voters.choose.${what}`),
+    name: "list-sheet",
+    label: t("voters.choose.sheet"),
     value,
     options: value ? options : [["", t("voters.choose")], ...options],
-    onInput: (chosen) => list.chooseLayout({ [what]: chosen }),
+    onInput: (sheet) => list.chooseLayout({ sheet }),
   });
+}
+
+/** Asks for the encoding by showing a name from the file in each. @param {UnsentList} list @param {Uint8Array} bytes */
+function spellingChoices(list, bytes) {
+  const spellings = knownSpellings.get(bytes) ?? spellingsOf(bytes);
+  knownSpellings.set(bytes, spellings);
+  const buttons = spellings.map(({ sample, encodings }) =>
+    choice({
+      name: "list-encoding",
+      value: encodings[0],
+      label: asWritten(sample),
+      about: encodings.map((encoding) => t(`voters.encoding.${encoding}`)).join(", "),
+      checked: encodings.includes(list.kept.choices.encoding ?? ""),
+      onChange: () => list.chooseLayout({ encoding: encodings[0] }),
+    }),
+  );
+  return html`<fieldset class="spellings">
+    <legend>${t("voters.choose.encoding")}</legend>
+    <div>${buttons}</div>
+    <p class="hint">${t("voters.encoding.none")}</p>
+  </fieldset>`;
 }
 
 /** @param {UnsentList} list */
