@@ -33,6 +33,6 @@ async def erase_earlier_drafts(services: Services, election: bytes) -> None:
 
 
 async def _record(services: Services, commands: list[Redact]) -> None:
-    with suppress(Refused):  # The election may keep its records, or a node may have an earlier version.
+    with suppress(Refused):  # The election may keep its records.
         for command in commands:
             await services.record(command)

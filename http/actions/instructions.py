@@ -69,8 +69,7 @@ class DirectionsBody(Input, frozen=True):
         Annotated[list[ContestAnswerBody], msgspec.Meta(max_length=MOST_ANSWERS)] | None,
         doc(
             "They replace the earlier ones, which stay if this is left out, and also after `PUT …/instructions`. An "
-            "empty list withdraws them. Marks that would not make a valid ballot are refused with `BadRequest`. They "
-            "need cluster version 9."
+            "empty list withdraws them. Marks that would not make a valid ballot are refused with `BadRequest`."
         ),
     ] = None
 

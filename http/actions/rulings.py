@@ -117,7 +117,7 @@ async def preview_taking_back(services: Services, user: bytes, election: bytes, 
 async def make_ruling(
     services: Services, req: Request, user: bytes, election: bytes, body: RulingBody, order: bytes | None
 ) -> None:
-    """The leader decides whether it fits. It is checked here too, because a leader of version 0.4 does not."""
+    """Records a ruling. The leader decides whether it still fits."""
     command, ruling, version = derive_id(req, user), body.ruling, None
     fields: dict[str, Any] = asdict(ruling) | {
         "command": command,

@@ -96,7 +96,7 @@ class DirectedProxies(Routes):
     @route(
         f"PUT {OFFER}/directions",
         "user",
-        "UnknownProxy UnknownMeeting UnknownMotion WordingChanged BadDefinition BadRequest MailboxNeeded UpgradeNeeded",
+        "UnknownProxy UnknownMeeting UnknownMotion WordingChanged BadDefinition BadRequest MailboxNeeded",
         by_code=True,
         example={"answers": [], "text": "Vote for Ada as secretary."},
     )
@@ -107,7 +107,7 @@ class DirectedProxies(Routes):
 
         They count, and the holder can read them, only once the holder accepts this offer.
 
-        That holds too if the committee has `confirmed` the offer by recording its proxy. It needs cluster version 10.
+        That holds too if the committee has `confirmed` the offer by recording its proxy.
         """
         await direct_own_offer(self._services, req, user, election, offer, body)
 

@@ -76,7 +76,7 @@ class Tidying(Routes):
         """Erase the voters' details from a finished election and its rounds, or from a meeting.
 
         Only its own organiser can, 14 days after the last count at the earliest. The committee gets a mail. Accounts,
-        other elections and the public log stay as they are. Afterwards, auditors and trustees need version 0.6.0.
+        other elections and the public log stay as they are.
         """
         await erase_voters(self._services, user, election)
         return await voters_erasure_preview(self._services, user, election)

@@ -35,14 +35,14 @@ FOUNDING_S = 30.0
 
 
 class _Status(msgspec.Struct, frozen=True):
-    """The part of a peer's status that a survey needs. Releases before 0.8.0 lack the last two fields."""
+    """The part of a peer's status that a survey needs."""
 
     role: str
     term: Number
     last: Number
     voters: tuple[Number, ...]
-    abstains: bool = False
-    members_since: Number = 0
+    abstains: bool
+    members_since: Number
 
     def report(self) -> PeerReport:
         return PeerReport(self.term, self.last, self.voters, self.role == LEADER, self.last > 1 or self.abstains)

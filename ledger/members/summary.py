@@ -63,7 +63,7 @@ def summary_of(node: int, status: NodeStatus | None, *, voter: bool) -> MemberSu
 
 def _scrubbed_at(status: NodeStatus) -> datetime | None:
     """Returns the time of the last clean scrub, or None if there was none or the node names an impossible time."""
-    clean_at = status.scrub.clean_at if status.scrub else None
+    clean_at = status.scrub.clean_at
     return datetime.fromtimestamp(clean_at, UTC) if clean_at and 0 < clean_at < _LATEST_TIME_S else None
 
 

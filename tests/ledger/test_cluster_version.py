@@ -4,13 +4,19 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from ballot.ledger.cluster_version import UNANNOUNCED, ClusterVersion, VersionGate
+from ballot.ledger import cluster_version
+from ballot.ledger.cluster_version import OLDEST, ClusterVersion, VersionGate
 from ballot.ledger.decision import Known, NewEvent, Refusal
-from ballot.ledger.format.newer import VERSION
 from ballot.ledger.peers.codec import CodecError, decode_tell
-from ballot.ledger.raft.messages import Conf
+from ballot.ledger.raft.messages import Conf, Heartbeat, PreVote, Vote
 
 EVENTS = [NewEvent("Note", b"")]
+VERSION = OLDEST + 1
+
+
+@pytest.fixture(autouse=True)
+def next_release(monkeypatch):
+    monkeypatch.setattr(cluster_version, "VERSION", VERSION)
 
 
 def cluster(connected=(2, 3), learners=(), stored=None):
@@ -29,7 +35,7 @@ async def gate(version, decision=EVENTS):
 
 
 async def test_a_new_feature_waits_for_the_last_node():
-    version, new, old = cluster(), bytes([VERSION]), bytes([UNANNOUNCED])
+    version, new, old = cluster(), bytes([VERSION]), bytes([OLDEST])
     assert "nodes 2, 3" in (await gate(version)).decide(new, 0).detail
     await version.hear(2, [[2, VERSION]])
     mixed = await gate(version)
@@ -52,17 +58,46 @@ async def test_a_version_is_stored_once_and_counts_while_its_node_is_away():
     assert cluster(connected=(), stored={2: VERSION, 3: VERSION}).current == VERSION
 
 
-@pytest.mark.parametrize(("connected", "expected"), [((2,), VERSION), ((2, 3), UNANNOUNCED)])
+@pytest.mark.parametrize(("connected", "expected"), [((2,), VERSION), ((2, 3), OLDEST)])
 async def test_a_peer_speaks_only_for_a_node_that_is_away(connected, expected):
     version = cluster(connected)
     await version.hear(2, [[2, VERSION], [3, VERSION]])
     assert version.current == expected
 
 
+async def test_a_node_from_before_the_last_release_stops_all_commands_only_while_it_runs():
+    connected, command = [2, 3], bytes([1])
+    version = cluster(connected)
+    await version.hear(3, [[3, OLDEST - 1]])
+    refusal = (await gate(version)).decide(command, 0)
+    assert refusal == Refusal(
+        "UpgradeNeeded", "nothing can be recorded until the operator has upgraded or stopped node 3"
+    )
+    assert (await gate(version)).before_sending(3, command) == refusal
+    connected.remove(3)
+    assert (await gate(version)).decide(command, 0) == EVENTS
+
+
+def test_a_version_that_was_stored_before_all_nodes_were_upgraded_is_forgotten():
+    assert cluster(stored={2: OLDEST - 1, 3: OLDEST - 1}).current == OLDEST
+
+
+async def test_a_node_from_before_the_last_release_gets_no_vote():
+    version = cluster()
+    await version.hear(3, [[3, OLDEST - 1]])
+
+    def admitted(sender):
+        return [version.admits(Mock(kind, sender=sender)) for kind in (PreVote, Vote, Heartbeat)]
+
+    assert (admitted(2), admitted(3)) == ([True, True, True], [False, False, True])
+    await version.hear(3, [[3, VERSION]])
+    assert all(admitted(3))
+
+
 def test_an_older_learner_does_not_become_a_voter():
     upgraded = {2: VERSION, 3: VERSION}
     assert cluster((2, 3), (4,), upgraded).current == VERSION
-    assert cluster((2, 3, 4), (4,), upgraded).current == UNANNOUNCED
+    assert cluster((2, 3, 4), (4,), upgraded).current == OLDEST
     assert "upgrade it" in cluster((2, 3, 4), (4,), upgraded).too_old_to_vote(4)
     assert not cluster((2, 3, 4), (4,), upgraded | {4: VERSION}).too_old_to_vote(4)
     assert not cluster((2, 3, 4), (4,), {2: VERSION}).too_old_to_vote(4)
@@ -71,7 +106,7 @@ def test_an_older_learner_does_not_become_a_voter():
 async def test_an_older_leader_is_not_sent_what_it_would_misunderstand():
     mixed = await gate(cluster(stored={2: VERSION}))
     assert mixed.before_sending(3, bytes([VERSION])).name == "UpgradeNeeded"
-    assert mixed.before_sending(3, bytes([UNANNOUNCED])) is None
+    assert mixed.before_sending(3, bytes([OLDEST])) is None
     assert mixed.before_sending(2, bytes([VERSION])) is None
     unknown, wrong = Refusal("MalformedCommand", "not a command: x"), Refusal("MalformedCommand", "a part is wrong")
     assert mixed.explain(3, unknown).name == "UpgradeNeeded"
@@ -82,10 +117,3 @@ async def test_an_older_leader_is_not_sent_what_it_would_misunderstand():
 def test_a_malformed_announcement_is_refused(body):
     with pytest.raises(CodecError):
         decode_tell("versions", body)
-
-
-async def test_the_cause_of_a_refusal_is_forwarded_only_once_every_node_can_read_it():
-    refusal = Refusal("No", "why", {"cause": "why"})
-    for version, expected in ((5, {}), (VERSION, refusal.grounds)):
-        leader = await gate(cluster(stored={2: VERSION, 3: version}), refusal)
-        assert leader.decide_forwarded(b"", 0).grounds == expected

@@ -1,4 +1,4 @@
-"""A node's status has one type, whichever release gave it. One that is malformed or late counts as no answer."""
+"""A node's status has one type. One that is malformed or late counts as no answer."""
 
 import asyncio
 from pathlib import Path
@@ -13,37 +13,17 @@ from ballot.ledger.peers.wire import pack, unpack
 from ballot.ledger.status import parse_status
 from tests.support.node_status import clock_status, node_status
 
-FIRST_RELEASE = {
-    "node": 2,
-    "origin": "ballot.test",
-    "member": True,
-    "role": "follower",
-    "leader": 1,
-    "term": 3,
-    "commit": 9,
-    "last": 9,
-    "durable": 9,
-    "writes": 4,
-    "appends": 0,
-    "applied": 8,
-    "checkpoint": 8,
-    "voters": [1, 2, 3],
-    "learners": [4],
-    "connected": [1, 4, 7],
-    "match": {},
-    "waits_for": 0,
-    "clock": {"now_us": 5, "correction_us": 0, "synchronised": True, "offsets": {1: [-20, 300]}},
-}
+FOLLOWER = to_builtins(node_status(node=2, role="follower", voters=[1, 2, 3], learners=[4], connected=[1, 4, 7]))
 
 
 class Nodes(LedgerClient):
-    """Node 1 answers, node 2 is of the first release, node 3 gives an empty answer, and node 4 hangs."""
+    """Node 1 answers, node 2 follows, node 3 gives an empty answer, and node 4 hangs."""
 
     async def call(self, method, argument=None):
         node = argument[0] if method == "at" else 1
         if node == 4:
             await asyncio.Event().wait()
-        return {1: to_builtins(node_status()), 2: FIRST_RELEASE, 3: None}[node]
+        return {1: to_builtins(node_status()), 2: FOLLOWER, 3: None}[node]
 
 
 def test_a_status_is_the_same_after_the_wire():
@@ -51,26 +31,25 @@ def test_a_status_is_the_same_after_the_wire():
     assert parse_status(unpack(pack(to_builtins(status))[4:])) == status
 
 
-def test_what_an_earlier_release_lacks_has_a_default_and_what_a_later_one_adds_is_ignored():
-    status = parse_status(FIRST_RELEASE | {"later": 1})
-    assert (status.damage, status.alerts, status.scrub, status.clock.jump_us) == ("", {}, None, 0)
+def test_what_a_later_release_adds_is_ignored():
+    assert parse_status(to_builtins(node_status()) | {"later": 1}) == node_status()
 
 
 def test_only_members_are_present_and_only_voters_are_missing():
-    status = parse_status(FIRST_RELEASE)
+    status = parse_status(FOLLOWER)
     assert (status.members, status.present, status.missing) == ({1, 2, 3, 4}, {1, 2, 4}, [3])
 
 
 @pytest.mark.parametrize(
     ("answer", "fault"),
     [
-        (FIRST_RELEASE, None),
-        (FIRST_RELEASE | {"damage": "", "alerts": {"purge": "overdue"}}, None),
-        (FIRST_RELEASE | {"alerts": {"stalled": "at entry 11"}}, "stalled"),
-        (FIRST_RELEASE | {"damage": "a row"}, "damaged"),
-        (FIRST_RELEASE | {"damage": "a fork", "alerts": {"stranded": "at entry 11"}}, "stranded"),
-        (FIRST_RELEASE | {"alerts": {"fork": "at entry 11"}}, "forked"),
-        (FIRST_RELEASE | {"scrub": {"clean_at": 1e300}}, "away"),
+        (FOLLOWER, None),
+        (FOLLOWER | {"damage": "", "alerts": {"purge": "overdue"}}, None),
+        (FOLLOWER | {"alerts": {"stalled": "at entry 11"}}, "stalled"),
+        (FOLLOWER | {"damage": "a row"}, "damaged"),
+        (FOLLOWER | {"damage": "a fork", "alerts": {"stranded": "at entry 11"}}, "stranded"),
+        (FOLLOWER | {"alerts": {"fork": "at entry 11"}}, "forked"),
+        (FOLLOWER | {"scrub": {"clean_at": 1e300}}, "away"),
         ({}, "away"),
         ([], "away"),
     ],
@@ -81,7 +60,7 @@ def test_a_peers_status_shows_its_fault(answer, fault):
 
 @pytest.mark.parametrize(("clean_at", "year"), [(1_800_000_000, 2027), (None, None), (2**60, None), (-(2**60), None)])
 def test_a_damaged_time_of_the_scrub_does_not_silence_the_node(clean_at, year):
-    summary = summary_of(2, parse_status(FIRST_RELEASE | {"scrub": {"clean_at": clean_at}}), voter=True)
+    summary = summary_of(2, parse_status(FOLLOWER | {"scrub": {"clean_at": clean_at}}), voter=True)
     assert (summary.role, summary.scrubbed_at and summary.scrubbed_at.year) == ("follower", year)
 
 

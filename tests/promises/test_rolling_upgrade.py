@@ -1,4 +1,4 @@
-"""A cluster with an earlier release's own code is upgraded node by node while people vote and organise."""
+"""A cluster with the last release's own code is upgraded node by node while people vote and organise."""
 
 import asyncio
 import json
@@ -6,57 +6,39 @@ import os
 import subprocess
 import sys
 from contextlib import closing
-from pathlib import Path
 
 import msgspec
 import psycopg
 import pytest
 
+from ballot.ledger.cluster_version import OLDEST
 from ballot.ledger.format.newer import VERSION
 from ballot.voting import commands as c
 from ballot.voting.versions import Since
-from tests.promises.archives import mark_older
-from tests.support.ledgers import ballot_at, check_scrubs_clean, leader_of, rejoins_when_emptied, status, submitted
-from tests.support.releases import RELEASE, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, EarlierCluster, unpack
+from tests.promises.upgrading import earlier_cluster, earlier_users, finish_open_election, record_something
+from tests.support.ledgers import ballot_at, check_scrubs_clean, leader_of, rejoins_when_emptied, status
+from tests.support.releases import RELEASE, unpack
 from tests.support.shortcuts import shortcuts
-from tests.support.town import CROWDED
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.cluster
 
-VERSION_OF_0_5 = 6
-USERS = Path(__file__).with_name("earlier_users.py")
 
-
-@pytest.fixture(
-    scope="module", params=mark_older([RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE], pytest.mark.extended)
-)
-def release(request, tmp_path_factory):
-    return shortcuts() | unpack(request.param, tmp_path_factory.mktemp("release"))
+@pytest.fixture(scope="module")
+def release(tmp_path_factory):
+    return shortcuts() | unpack(RELEASE, tmp_path_factory.mktemp("release"))
 
 
 @pytest.fixture
 def cluster(release):
-    made = EarlierCluster.temporary(settings=CROWDED | release | {"BALLOT_DRILLS": "1"})
-    try:
-        made.start()
-        yield made
-    finally:
-        made.remove()
+    with earlier_cluster(release) as cluster:
+        yield cluster
 
 
 @pytest.fixture
 def users(cluster, release):
-    """Returns a function that has them do a task at some nodes, and waits for it."""
-    command, pipes = [sys.executable, USERS, cluster.folder], {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
-    with subprocess.Popen(command, env=os.environ | release, text=True, **pipes) as process:
-
-        def do(task, *nodes):
-            print(task, *(node.number for node in nodes), file=process.stdin, flush=True)
-            assert process.stdout.readline() == "done\n", f"{task} failed: see the captured stderr"
-
-        yield lambda *task: asyncio.to_thread(do, *task)
-        process.kill()
+    with earlier_users(cluster, release) as users:
+        yield users
 
 
 async def upgrade(cluster, node, users):
@@ -72,7 +54,7 @@ async def lead_with(cluster, wanted):
     while (leader := await leader_of(cluster)) is not wanted:
         [third] = [node for node in cluster.nodes if node not in (leader, wanted)]
         third.kill_ledger()
-        await submitted(wanted, c.encode_command(c.PublishPages(os.urandom(16), os.urandom(32))))
+        await record_something(wanted)
         with closing(leader.client()) as client:
             await client.drill(leader.number, "hand-over")
 
@@ -84,36 +66,7 @@ async def lead_with(cluster, wanted):
     await asyncio.to_thread(cluster.wait_ready)
 
 
-async def erase_voters(node):
-    """A feature of version 7, for the election that was cancelled first. Returns the refusal and its reason, if any."""
-    query = "select election, organiser from elections where status = 'cancelled' and opened_at > 0 order by opened_at"
-    with psycopg.connect(node.settings.dsn) as connection:
-        election, organiser = connection.execute(query).fetchone()
-    command = c.EraseVoters(os.urandom(16), election, organiser)
-    answer = await submitted(node, c.encode_command(command))
-    return answer.refusal and f"{answer.refusal}: {answer.detail}"
-
-
-async def declare_nothing(node):
-    """Sends a command of version 8, and returns its refusal."""
-    return (await submitted(node, c.encode_command(c.DeclareUnopposed(bytes(16), bytes(16), bytes(16))))).refusal
-
-
-async def acknowledge_fork(node):
-    """Sends a command of version 9, and returns its refusal, if any."""
-    return (await submitted(node, c.encode_command(c.AcknowledgeFork(bytes(32))))).refusal
-
-
-@pytest.mark.parametrize(
-    ("release", "refusals"),
-    [
-        pytest.param(RELEASE_0_6, ["UpgradeNeeded", "UpgradeNeeded"], marks=pytest.mark.extended),
-        pytest.param(RELEASE_0_7, ["UnknownElection", "UpgradeNeeded"], marks=pytest.mark.extended),
-        (RELEASE, ["UnknownElection", ""]),
-    ],
-    indirect=["release"],
-)
-def test_nodes_of_an_earlier_release_and_of_today_work_together(cluster, users, refusals):
+def test_nodes_of_the_last_release_and_of_today_work_together(cluster, users):
     async def scene():
         first = await leader_of(cluster)
         second, third = (node for node in cluster.nodes if node is not first)
@@ -123,7 +76,6 @@ def test_nodes_of_an_earlier_release_and_of_today_work_together(cluster, users, 
         await lead_with(cluster, first)
         await users("meet", second)
         await users("decide", second)
-        assert [await declare_nothing(second), await acknowledge_fork(second)] == refusals
 
         await upgrade(cluster, first, users)
         await lead_with(cluster, first)
@@ -132,9 +84,7 @@ def test_nodes_of_an_earlier_release_and_of_today_work_together(cluster, users, 
         await users("nominate", third)
 
         await upgrade(cluster, third, users)
-        await users("elect", *cluster.nodes)
-        await users("tidy", *cluster.nodes)
-        await users("end", *cluster.nodes)  # With the audit of that release.
+        await finish_open_election(cluster, cluster.nodes)
         await users("agree", *cluster.nodes)
         await check_scrubs_clean(cluster.nodes)
 
@@ -142,70 +92,16 @@ def test_nodes_of_an_earlier_release_and_of_today_work_together(cluster, users, 
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize("release", [RELEASE_0_7, RELEASE], indirect=True)
-def test_an_emptied_node_rejoins_peers_of_an_earlier_release(cluster, users):
+def test_an_upgraded_node_rejoins_and_works_among_peers_of_the_last_release(cluster, users):
     async def scene():
         node = cluster.nodes[1]
         await users("begin", *cluster.nodes)
         await upgrade(cluster, node, users)
         await rejoins_when_emptied(cluster, node)
-        await users("elect", node)
+        for task in ("elect", "nominate", "erase"):
+            await users(task, node)
         await check_scrubs_clean([node])
-
-    asyncio.run(scene())
-
-
-@pytest.mark.extended
-@pytest.mark.parametrize("release", [RELEASE_0_5], indirect=True)
-def test_a_new_format_waits_for_the_last_node_while_people_keep_working(cluster, users):
-    async def scene():
-        first = await leader_of(cluster)
-        second, third = (node for node in cluster.nodes if node is not first)
-        await users("begin", *cluster.nodes)
-
-        await upgrade(cluster, second, users)
-        await lead_with(cluster, first)
-        assert (await status(first)).version == VERSION_OF_0_5
-        await users("elect", second)
-        await users("meet", second)
-        await users("decide", second)
-        await users("nominate", second)
-        await users("erase_unmentioned", second)
-        await users("wait_for_erasure", second)
-        assert (await erase_voters(second)).startswith("UpgradeNeeded: this feature needs cluster version 7")
-
-        await upgrade(cluster, first, users)
-        await lead_with(cluster, first)
-        assert (await status(first)).cluster_version == VERSION_OF_0_5
-        await users("elect", third)
-        await users("mix", third, first)
-        await users("decide", third)
-        await users("nominate", third)
-        await users("erase_mentioned", third)
-        await users("erase_unmentioned", second)
-        await users("wait_for_erasure", second)
-        for node in (first, second):
-            assert (await erase_voters(node)).endswith(f"upgraded and started node {third.number}")
-
-        await upgrade(cluster, third, users)
-
-        async def all_know():
-            return [(await status(node)).cluster_version for node in cluster.nodes] == [VERSION] * 3
-
-        await until(all_know)
-        await users("nominate", *cluster.nodes)
-        await users("merge", *cluster.nodes)
-        await users("decide", *cluster.nodes)
-        await users("erase_mentioned", *cluster.nodes)
-        await users("tidy", *cluster.nodes)
-        await users("end", *cluster.nodes)  # With the audit of 0.5.0.
-        for node in cluster.nodes:
-            assert "skipped entries" not in node.log.read_text()
-        await check_scrubs_clean(cluster.nodes)
-        third.kill_ledger()
-        assert await erase_voters(second) == ""
-        third.start_ledger()
-        await asyncio.to_thread(cluster.wait_ready)
+        await lead_with(cluster, node)
         await damaged_leader_hands_over_and_is_rebuilt(cluster, users)
 
     asyncio.run(scene())
@@ -260,6 +156,7 @@ def test_each_side_can_read_the_commands_of_the_other(release):
 
     _, current = shapes({})
     version, commands = shapes(release)
+    assert version == OLDEST
     assert [name for name in current.keys() - commands.keys() if getattr(c, name).since <= version] == []
     for name, earlier in commands.items():
         fields = msgspec.structs.fields(getattr(c, name))

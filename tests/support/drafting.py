@@ -3,10 +3,8 @@
 import json
 import secrets
 from dataclasses import dataclass, replace
-from unittest.mock import patch
 
 from ballot.client.api import Refused
-from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.open.voting.ballot import SALT_BYTES, make_ballot
 from ballot.voting.write_in import normal_form
@@ -183,7 +181,3 @@ def _answer(question, totals, weight):
         options = {name: option for option, name in enumerate(question["options"])}
         return [options.get(name, normal_form(name)) for name in ranking[: question["max_choices"]]]
     return [option for option, name in enumerate(question["options"]) if totals.get(name, 0) & weight]
-
-
-def during_upgrade():
-    return patch.object(ClusterVersion, "of", return_value=6)

@@ -5,13 +5,18 @@ from msgspec.structs import replace
 from ballot.ledger.format.newer import VERSION
 from ballot.ledger.status import ClockStatus, NodeStatus, ScrubStatus
 
-SOUND_CLOCK = ClockStatus(now_us=0, correction_us=0, synchronised=True, offsets={})
+SOUND_CLOCK = ClockStatus(now_us=0, correction_us=0, synchronised=True, jump_us=0, ahead_us=0, offsets={})
 SOUND_LEADER = NodeStatus(
     node=1,
     origin="ballot.test",
     member=True,
+    damage="",
+    alerts={},
+    unacknowledged_forks=[],
     scrub=ScrubStatus(),
+    run_id="",
     role="leader",
+    abstains=False,
     leader=1,
     term=1,
     commit=1,
@@ -19,6 +24,7 @@ SOUND_LEADER = NodeStatus(
     durable=1,
     writes=1,
     appends=0,
+    fetched_parts=0,
     applied=1,
     checkpoint=1,
     voters=[1],
@@ -27,6 +33,7 @@ SOUND_LEADER = NodeStatus(
     highest_node=1,
     version=VERSION,
     cluster_version=VERSION,
+    versions={},
     connected=[],
     match={},
     waits_for=0,

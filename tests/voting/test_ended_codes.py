@@ -2,7 +2,6 @@
 
 from hashlib import sha256
 
-import msgspec
 import pytest
 from msgspec.structs import replace
 
@@ -85,8 +84,3 @@ def test_a_member_who_is_corrected_during_the_vote_keeps_the_code_until_it_is_re
 def test_the_entry_names_the_list_only_for_a_proxy(vote):
     [event] = accepted(vote.running(), vote.request(ANN))
     assert LIST.election not in event.public
-
-
-def test_the_leader_of_the_last_release_can_read_an_ordinary_request():
-    """Voting goes on during an upgrade."""
-    assert msgspec.msgpack.decode(c.encode_command(BlindVote(LIST).request(ANN)))[8:] == [LIST.election]

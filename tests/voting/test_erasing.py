@@ -114,14 +114,6 @@ def test_the_others_on_a_roll_keep_their_addresses_and_the_one_who_goes_leaves_n
     assert rows(made, "mail") == rows(finished(), "mail") != [], "the totals of mail stay"
 
 
-def test_a_node_of_an_earlier_version_still_erases_all_data_about_mail() -> None:
-    made = finished()
-    command = LIFE.erase_user(ANN, made.state)
-    claims = [c.Part(entry.index, entry.kind) for entry in made.entries if entry.kind == "MailClaimed"]
-    accepted(made, changed(command, parts=[*command.parts, *claims]))
-    assert not rows(made, "mail", election=LIFE.election)
-
-
 def test_everybody_may_go_one_after_the_other() -> None:
     made = erased(ANN, BOB, CY)
     assert set(addresses(made)) == {"organiser@example.org"}

@@ -11,7 +11,6 @@ from ballot.voting.definitions.definition import DefinitionError, Question, enco
 from ballot.voting.definitions.question import About
 from ballot.voting.election.nominations import MAX_PROPOSAL_MAILS, MAX_PROPOSALS
 from ballot.voting.nominations import Reason
-from ballot.voting.versions import version_needed
 from tests.support.nomination_call import ADA, BO, CY, MEMBERS, Called
 from tests.world.election import define
 from tests.world.life import VOTING_US
@@ -66,7 +65,6 @@ def test_the_committee_passes_on_only_a_proposal_that_fits_nobody(now_us, news) 
     def match(nominee, unmatched="stranger", proposer=BO, who="committee"):
         fields = {"unmatched": id_of(unmatched), "voter": id_of(nominee), "supporters": (id_of(proposer),)}
         command = call.step(who, "propose", nominee, **fields)
-        assert version_needed(command) == 9
         return call.submit(command, now_us)
 
     assert call.do(BO, "propose", "stranger") == call.do(BO, "propose", CY) == ""

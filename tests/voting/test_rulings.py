@@ -5,15 +5,9 @@ from msgspec.structs import replace
 
 from ballot.ledger.decision import Known
 from ballot.replay.audit.show import election_lines
-from ballot.voting import commands as c
 from ballot.voting import tables as t
 from ballot.voting.decide import decide, reads
-from ballot.voting.definitions.question import Question
-from ballot.voting.drafts.documents import encode_draft
-from ballot.voting.drafts.editing import draft_of
-from ballot.voting.drafts.requests import DraftBody
 from ballot.voting.state import put
-from ballot.voting.versions import version_needed
 from tests.support.auditing import audited
 from tests.support.exporting import as_bytes
 from tests.world.election import ELECTION, ORGANISER
@@ -113,17 +107,3 @@ def test_the_leader_refuses_what_the_rules_forbid():
     assert refusal(log, ruling(log, 2, "declined", ["Yes"])) == "BadRuling"
     assert refusal(log, ruling(log, 1, "accepted", ["Bo"], new_vote=True)) == "BadRuling"
     assert refusal(log, taking_back(log, 1)) == "NoSuchRuling"
-
-
-@pytest.mark.parametrize(
-    ("rules", "options", "is_new"),
-    [
-        ({"ties": "open"}, {}, False),
-        ({"ties": "decide"}, {}, True),
-        ({"terms": ["2 years"]}, {}, True),
-        ({}, {"one_office": True}, True),
-    ],
-)
-def test_new_rules_wait_until_every_node_knows_them(rules, options, is_new):
-    draft = draft_of(DraftBody("Board", [Question("Who?", "plurality", ["Ada", "Bo"], 1, rules)], **options))
-    assert (version_needed(c.DraftElection(bytes(16), bytes(16), encode_draft(draft))) == 5) is is_new

@@ -5,7 +5,6 @@ import pytest
 from ballot.ledger.format.entry import encode_map
 from ballot.voting import commands as c
 from ballot.voting import tables as t
-from ballot.voting.versions import version_needed
 from tests.world.life import Life
 from tests.world.log import Ledger, accepted, refused
 
@@ -71,10 +70,6 @@ def test_the_user_and_the_address_must_be_of_one_account() -> None:
     ledger = Ledger(LIFE.register("ada"))
     for command in (enable(user=bytes(16)), enable(user=b"\xff" * 16), enable(tag=bytes(32))):
         refused(ledger, command, "UnknownUser")
-
-
-def test_its_commands_wait_for_the_version_that_brought_them() -> None:
-    assert [version_needed(command) for command in (enable(), use(3, 0), renew(3), disable(3))] == [9] * 4
 
 
 def test_the_public_part_has_only_the_command_and_the_user_in_this_order() -> None:

@@ -6,7 +6,6 @@ from msgspec.structs import replace
 from ballot.ledger.decision import Known
 from ballot.voting import commands as c
 from ballot.voting.election.show_of_hands import in_batches
-from ballot.voting.versions import version_needed
 from tests.world.life import Ledger, Life, accepted, refused
 from tests.world.meeting import Vote
 
@@ -26,7 +25,6 @@ def test_the_opening_the_ticks_and_the_close_are_one_decision():
     assert [event.kind for event in accepted(ledger, BY_HAND)] == KINDS
     assert state(ledger) == ("closed", 2)
     assert isinstance(ledger.submit(BY_HAND), Known)
-    assert version_needed(BY_HAND) == 8
 
 
 @pytest.mark.parametrize("committed", range(1, len(KINDS)))

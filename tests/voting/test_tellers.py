@@ -5,7 +5,6 @@ from msgspec.structs import replace
 from ballot.ledger.decision import Known
 from ballot.voting import commands as c
 from ballot.voting.paper import encode_paper, paper_digest
-from ballot.voting.versions import version_needed
 from tests.world.life import Ledger, Life, refused
 from tests.world.meeting import Vote
 from tests.world.paper import PaperLife, batch
@@ -55,7 +54,3 @@ def test_only_a_meeting_has_tellers_and_slips() -> None:
     appoint = c.AppointTeller(life.command("teller"), life.election, life.organiser, life.user("teller"), True)
     refused(made, appoint, "UnknownMeeting")
     refused(made, replace(life.tick(life.voters[0]), slips=True), "NoPaper")
-
-
-def test_only_slips_need_the_new_version() -> None:
-    assert version_needed(VOTE.tick(ANN)) < version_needed(VOTE.tick(ANN, slips=True)) == 5

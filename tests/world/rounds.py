@@ -8,8 +8,10 @@
 """
 
 from collections import Counter, defaultdict
+from contextlib import nullcontext
 from dataclasses import replace as changed
 from functools import cache
+from unittest.mock import patch
 
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -32,6 +34,7 @@ from ballot.voting.franchise import Franchise
 from ballot.voting.further_rounds.rounds import Chain, chained
 from ballot.voting.further_rounds.second_round import next_question, with_field
 from ballot.voting.further_rounds.standing import changes_before_count, standings
+from ballot.voting.leader import leading_rounds
 from ballot.voting.leader.leading_rounds import Family, decide_in_family, family_rows
 from ballot.voting.leader.rounds import OpenedRound
 from ballot.voting.tally import Count
@@ -59,7 +62,7 @@ def members(*classes):
 
 
 class Rounds(Log):
-    """Unless `is_upgraded`, a node still runs version 0.4. Unless `is_careful`, the leader knows of no decision."""
+    """Unless `is_upgraded`, it writes what version 0.4 wrote. Unless `is_careful`, it knows of no decision."""
 
     def __init__(self, *, is_upgraded=True):
         super().__init__(founded())
@@ -76,7 +79,8 @@ class Rounds(Log):
         family = family or (self.family() if self.is_careful else Family())
         view = OnlyWhatWasRead(self.state, [*reads(command), *family_rows(family, command)])
         now_us = START_US + (len(self.entries) + 1) * STEP_US
-        events = decide_in_family(family, view, command, now_us, may_fix_rules=self.is_upgraded)
+        with nullcontext() if self.is_upgraded else patch.object(leading_rounds, "_rules_to_fix", return_value=None):
+            events = decide_in_family(family, view, command, now_us)
         if isinstance(events, Refusal):
             raise Refused(f"{events.name}: {events.detail}")
         self.extend(Draft(event.kind, decode_map(event.public), event.private) for event in events)

@@ -16,7 +16,7 @@ def check_clear_winners(draft: ElectionDraft) -> None:
 
 
 def _check_nominees_named(draft: ElectionDraft) -> None:
-    """Refuses a Yes/No question that needs its nominee's line and lacks it, as happens during an upgrade."""
+    """Refuses a Yes/No question that needs its nominee's line and lacks it."""
     for number, nominee in unnamed_nominees(draft).items():
         text = draft.questions[number].text
         detail = f"a Yes to {text!r} would elect {nominee!r}: name that candidate in the question"

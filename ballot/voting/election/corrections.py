@@ -16,7 +16,6 @@ from ..definitions.document import MAX_INTEGER
 from ..definitions.moment import to_time
 from ..life_cycle import CORRECTABLE, DRAFT, OPEN, SCHEDULED, Status, When
 from ..state import Put, View, clear, put
-from ..versions import Since
 from .book import Changes, Decided, Violation, change, decision, election_of, happens, organised_by, rule
 from .drafts import ElectionAmended
 from .messages import Cause, Command, CorrectionKind, Event, Hash, Id, OrderBytes, OrderedEvent
@@ -108,7 +107,7 @@ class TakeOpeningBack(Command, frozen=True):
     election: bytes
     organiser: bytes
     order: OrderBytes | None = None
-    restored: Annotated[bool, Since(9)] = False
+    restored: bool = False
 
 
 @TOPIC.event(
@@ -123,7 +122,7 @@ class OpeningTakenBack(OrderedEvent, frozen=True, kw_only=True):
     election: Id
     eid: Hash
     by: bytes
-    restored: Annotated[bool | UnsetType, Since(9)] = UNSET  # See `election/interruptions.py`.
+    restored: bool | UnsetType = UNSET  # See `election/interruptions.py`.
 
     def act(self, view: View) -> orders.Act:
         return orders.REDRAFTING

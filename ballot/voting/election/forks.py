@@ -23,8 +23,6 @@ class RecordFork(Command, frozen=True):
     lost: SignedEntry
     kept: SignedEntry
 
-    since = 9
-
 
 @TOPIC.event(Cause.NODE, None, correction=None, since=9)
 class ForkRecorded(Event, frozen=True, kw_only=True):
@@ -98,8 +96,6 @@ class AcknowledgeFork(Command, frozen=True):
     """The operator ends the alarm. The fork need not be recorded, since its signers may have been replaced."""
 
     fork: Hash
-
-    since = 9
 
 
 @TOPIC.event(Cause.ADMIN, None, correction=None, since=9)

@@ -4,14 +4,11 @@ One entry of the request gets the field `idempotency`: the key's tag, then the r
 `Event` and no rule reads it, so auditors of every release skip it, whatever it contains.
 """
 
-from typing import Annotated
-
 from msgspec.structs import replace
 
 from ...ledger.format.entry import Entry, decode_map, encode_map
 from .. import tables as t
 from ..state import Change, put
-from ..versions import Since
 from .book import Happening
 from .messages import Command, Hash, Id
 
@@ -33,10 +30,8 @@ class WithIdempotencyKey(Command, frozen=True):
     salt: Hash
     omits_voters: bool
     request: bytes
-    meaning: Annotated[Id | None, Since(10)] = None
-    voter_terms: Annotated[list[Hash] | None, Since(10)] = None
-
-    since = 9
+    meaning: Id | None = None
+    voter_terms: list[Hash] | None = None
 
 
 def with_fingerprint(happening: Happening, key: bytes, fingerprint: bytes) -> Happening:

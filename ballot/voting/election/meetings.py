@@ -16,7 +16,6 @@ from ...ledger.format.frame import frame_hash
 from .. import tables as t
 from ..life_cycle import CANCELLED, DRAFT, IN_MEETING, Status, When
 from ..state import Place, Plus, View, clear, put
-from ..versions import Since
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
 from .closing import ElectionCancelled, ElectionClosed
 from .messages import Cause, Command, Event, Id, Name, PrivatePart
@@ -213,20 +212,14 @@ def agenda_ordered(event: AgendaOrdered, entry: Entry) -> Changes:
 # -- beginning and ending
 
 
-CORRECTED_RULES_SINCE = 7
-
-
 class BeginMeeting(Command, frozen=True):
-    """Unless it `has_corrected_rules`, the rules of version 0.5 say who is unopposed in this meeting.
-
-    The leader sets that field, because it knows whether some node still runs that version.
-    """
+    """The leader sets `has_corrected_rules`. A meeting that began without it keeps the rules of version 0.5."""
 
     command: bytes
     election: bytes
     organiser: bytes
     title: Name
-    has_corrected_rules: Annotated[bool, Since(CORRECTED_RULES_SINCE)] = False
+    has_corrected_rules: bool = False
 
 
 @TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=3)
@@ -237,7 +230,7 @@ class MeetingBegan(Event, frozen=True, kw_only=True):
     title: Name
 
     class Private(PrivatePart, frozen=True):
-        has_corrected_rules: bool  # As in the command. Earlier versions pass over it.
+        has_corrected_rules: bool  # As in the command.
 
 
 class EndMeeting(Command, frozen=True):

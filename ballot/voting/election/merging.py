@@ -5,7 +5,6 @@ organiser's list has, for the console, for copies, and for another opening with 
 """
 
 from decimal import Decimal
-from typing import Annotated
 
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -16,7 +15,6 @@ from .. import tables as t
 from ..franchise import Franchise
 from ..life_cycle import Status
 from ..state import Place, View, put
-from ..versions import Since
 from .book import Changes, Decided, Denied, Happening, change, decision, happens, organised_by, require_draft_version
 from .messages import Command, Id, Name, Number, PrivatePart, Weight, read_private
 from .roll import ChangeVoter, VoterChanged, as_listed, change_voter, franchise_of, listed_franchise_of
@@ -35,11 +33,11 @@ class MergeClasses(Command, frozen=True):
     draft_version: Number
     moves: list[tuple[WeightClass, WeightClass]]
     voters: list[Id]
-    unasked: Annotated[bool, Since(6)] = False  # The organiser's client knows nothing of merging.
+    unasked: bool = False  # Unused, but nodes of 0.9.0 send it.
 
 
 class MergedUnasked(PrivatePart, frozen=True):
-    """The private part of the first change of such a command."""
+    """Only in earlier versions. Nothing reads its table, but a replay must fill it as they did."""
 
     unasked: bool
 
@@ -62,8 +60,7 @@ def merge_classes(view: View, cmd: MergeClasses, now_us: int) -> Decided:
         if row.weight and (wanted := moves.get(listed, listed)) != franchise_of(row):
             move = ChangeVoter(b"", cmd.election, cmd.organiser, row.voter, wanted.weight, group=wanted.group)
             [changed] = change_voter(view, move, now_us)
-            private = MergedUnasked(unasked=True) if cmd.unasked and not happenings else None
-            happenings += happens(replace(changed.event, command=UNSET, listed=as_listed(listed)), private)
+            happenings += happens(replace(changed.event, command=UNSET, listed=as_listed(listed)))
     return happenings or Known(max((row.at for row in rows), default=election.at))
 
 

@@ -22,7 +22,6 @@ from ..orders import MOST_ORDERED
 from ..paper import MAX_PAPER_VOTERS, PaperBatch, PaperError, check_batch, decode_paper, paper_digest, takes_paper
 from ..scheme import is_named_vote
 from ..state import Place, View, put
-from ..versions import Since
 from ..weight import joined
 from .book import (
     Changes,
@@ -159,7 +158,7 @@ class TickPaperVoters(Command, frozen=True):
     voters: Voters
     undo: bool = False
     order: OrderBytes | None = None
-    slips: Annotated[bool, Since(5)] = False
+    slips: bool = False
 
 
 def _rows_of(election: bytes, eid: bytes, voters: list[bytes]) -> list[Place]:

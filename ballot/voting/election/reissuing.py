@@ -3,13 +3,12 @@
 Both happen in one command, so the two are never open together, and an election is replaced only once.
 """
 
-from typing import Annotated, NamedTuple
+from typing import NamedTuple
 
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import CANCELLED, DRAFT, When
 from ..state import Place, View, put
-from ..versions import Since
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
 from .closing import CancelElection, cancellation
 from .messages import Cause, Command, CorrectionKind, Count, Event, Id, OrderBytes
@@ -44,7 +43,7 @@ class ReissueElection(Command, frozen=True):
     replacement: bytes
     roll_version: int
     order: OrderBytes | None = None
-    candidates: Annotated[tuple[ReviewedCandidate, ...], Since(7)] = ()
+    candidates: tuple[ReviewedCandidate, ...] = ()
 
 
 @TOPIC.event(

@@ -21,8 +21,6 @@ class ExplainRemoval(Command, frozen=True):
     voter: bytes
     reason: Statement
 
-    since = 10
-
 
 @TOPIC.event(Cause.ORGANISER, When({DRAFT, *RUNNING}, "ChangedAfterFreeze", "TooLate"), correction=None, since=10)
 class RemovalExplained(Event, frozen=True, kw_only=True):

@@ -19,7 +19,6 @@ from ..merging import class_for
 from ..roll_leaf import voter_in
 from ..scheme import is_named_vote
 from ..state import Place, Plus, View, put
-from ..versions import Since
 from ..weight import joined, normal_weight, split
 from .addresses import ListedAddress, PrivateAddresses, addresses_stored
 from .book import (
@@ -184,7 +183,7 @@ class AddVoters(Command, frozen=True):
     matches: dict[bytes, Matches] = msgspec.field(default_factory=dict)
     draft_version: int | None = None  # It allows names on the servers.
     key_holders: list[Id] | None = None  # See `require_free_keys`.
-    distinct: Annotated[list[Id] | None, Since(5)] = None  # They are other persons than those whom they resemble.
+    distinct: list[Id] | None = None  # They are other persons than those whom they resemble.
 
     @property
     def is_copy(self) -> bool:
@@ -203,7 +202,7 @@ class VotersAdded(OrderedEvent, frozen=True, kw_only=True):
     decimals: list[Decimals] | UnsetType = UNSET
     groups: list[Name] | UnsetType = UNSET
     keys: list[bytes] | UnsetType = UNSET
-    listed: Annotated[list[ListedClass] | UnsetType, Since(5)] = UNSET  # See `merging.py`.
+    listed: list[ListedClass] | UnsetType = UNSET  # See `merging.py`.
 
     def __post_init__(self) -> None:
         if any(len(items) != len(self.voters) for items in self.columns().values()):
@@ -270,7 +269,7 @@ class VoterChanged(OrderedEvent, frozen=True, kw_only=True):
     step: Annotated[int, msgspec.Meta(ge=-1, le=1)]
     decimals: Decimals | UnsetType = UNSET
     group: Name | UnsetType = UNSET
-    listed: Annotated[ListedClass | UnsetType, Since(5)] = UNSET  # See `merging.py`.
+    listed: ListedClass | UnsetType = UNSET  # See `merging.py`.
 
     def act(self, view: View) -> orders.Act:
         """Putting a voter back is adding that voter, so that the signer need not know who was on the roll before."""

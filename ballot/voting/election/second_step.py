@@ -65,8 +65,6 @@ class EnableSecondStep(Command, frozen=True):
     secret: Annotated[str, Meta(pattern=r"\A[A-Z2-7]{32,128}\Z")]
     recovery_hashes: RecoveryHashes
 
-    since = 9
-
 
 @TOPIC.event(Cause.USER, None, correction=None, since=9)
 class SecondStepEnabled(Event, frozen=True, kw_only=True):
@@ -105,8 +103,6 @@ class RenewRecoveryCodes(Command, frozen=True):
     basis: Count
     recovery_hashes: RecoveryHashes
 
-    since = 9
-
 
 @TOPIC.event(Cause.USER, None, correction=None, since=9)
 class RecoveryCodesRenewed(Event, frozen=True, kw_only=True):
@@ -140,8 +136,6 @@ class UseRecoveryCode(Command, frozen=True):
     basis: Count
     number: RecoveryNumber
 
-    since = 9
-
 
 @TOPIC.event(Cause.USER, None, correction=None, since=9)
 class RecoveryCodeUsed(Event, frozen=True, kw_only=True):
@@ -173,8 +167,6 @@ class DisableSecondStep(Command, frozen=True):
     tag: bytes
     basis: Count
     by_operator: bool
-
-    since = 9
 
 
 @TOPIC.event(Cause.USER, None, correction=None, since=9)

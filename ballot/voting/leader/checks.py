@@ -173,11 +173,6 @@ def _require_same_terms(before: BallotSources, after: BallotSources) -> None:
     if not all(after.contest(link) for link in after.links if link not in before.links):
         raise Denied("DraftChanged", "a position is no longer a contest of the draft: read it again")
     has_same_terms = after.text.unopposed == before.text.unopposed and after.links[: len(before.links)] == before.links
-    if after.text.positions:  # In the form of version 0.4, only their titles show their order.
-        places = {position.title: number for number, position in enumerate(before.positions())}
-        has_same_terms &= all(
-            places.get(own.title, number) == number for number, own in enumerate(after.text.positions)
-        )
     if before.call and before.call.changes and not has_same_terms:
         detail = (
             "members have begun to nominate, so the positions, their order and the rule for the unopposed must stay"
@@ -271,7 +266,7 @@ def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDr
     derived = sources.derived(election)
     if opened.across_meeting:
         derived = replace(derived, one_office=derived.one_office or True)
-    # During an upgrade, nodes differ in which motions get `half_suffices` or their nominee's line.
+    # A ballot that an earlier version fixed may lack `half_suffices` or a nominee's line.
     ballot = with_nominee_lines(without_half_rule(opened))
     derived = with_nominee_lines(without_half_rule(derived))
     differs = any(getattr(ballot, name) != getattr(derived, name) for name in BALLOT_FIELDS)

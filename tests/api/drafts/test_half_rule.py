@@ -5,9 +5,7 @@ from unittest.mock import patch
 
 import pytest
 
-from ballot.http.actions import ballots
 from ballot.voting.definitions import exact_half
-from ballot.voting.drafts.draft import with_half_rule
 from tests.support.drafting import Committee, contest, question
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -58,15 +56,3 @@ async def test_a_round_gets_the_rule_if_it_drops_the_stricter_condition(town, fo
     await second.patch(**{form: [motion | {"rules": {"conditions": CONDITIONS[1:]}}]})
     await second.open()
     assert (await second.count(THIRD_VOTER))["decision"][0]["verdict"] == "carried"
-
-
-@pytest.mark.parametrize("form", FORMS)
-async def test_the_leader_accepts_the_rule_from_a_node_that_is_not_upgraded(committee, form):
-    async def as_under_0_6(services, draft):
-        with patch.object(exact_half, "_half_can_decide", return_value=True):
-            return with_half_rule(draft)
-
-    with patch.object(ballots, "_as_all_nodes_can_count", as_under_0_6):
-        vote = await committee.opened(**form)
-    assert (await vote.get())["questions"][0]["rules"]["half_suffices"]
-    await vote.count(1)

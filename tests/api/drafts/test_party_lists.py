@@ -1,10 +1,7 @@
 """Party lists and cumulative votes in drafts, corrections, copies and meetings, through the real routes."""
 
-from unittest.mock import patch
-
 import pytest
 
-from ballot.ledger.cluster_version import ClusterVersion
 from tests.support.drafting import contest, refused, winners
 from tests.support.meetings import MOTION, count_hands, open_business
 
@@ -137,17 +134,6 @@ async def test_cumulative_votes_with_a_seat_for_everybody_follow_the_rule_for_th
     }
     assert drafts["elected"]["unopposed"][0]["names"] == drafts["yes_no"]["nominees"] == list(NAMES.values())
     assert essence(drafts["ballot"]) == essence(council("questions", "cumulative", {"seats": 3}))
-
-
-async def test_the_methods_wait_until_every_node_knows_them(committee):
-    meeting = await committee.meeting()
-    motions = [await committee.draft(questions=[MOTION]), await committee.add_vote(meeting, questions=[MOTION])]
-    for fields in (council(form, method) for form in FORMS for method in VOTES):
-        drafts = [await committee.draft(**fields), await committee.add_vote(meeting, **fields)]
-        with patch.object(ClusterVersion, "of", return_value=7):
-            requests = [committee.draft(**fields), committee.add_vote(meeting, **fields)]
-            requests += [motion.patch(**fields) for motion in motions] + [draft.open() for draft in drafts]
-            assert {(await refused(request)).refusal for request in requests} == {"UpgradeNeeded"}
 
 
 async def by_hand(vote, *answers):

@@ -284,7 +284,7 @@ async def test_the_committee_is_told_about_dates_codes_and_trustees(town, commit
     mixed, _ = await open_mixnet(town, [committee.voters[0].email], n=1, title="Mixed")
     await (await committee.add_vote(await committee.meeting(), contests=[CHAIR])).open()
     await town.open_for([committee.voters[0].email], opens_at=in_days(1).isoformat())
-    await open_mixnet(town, [committee.voters[0].email], n=1, opens_at=in_days(1).isoformat())
+    later_mixed, _ = await open_mixnet(town, [committee.voters[0].email], n=1, opens_at=in_days(1).isoformat())
     report = await restore_town(town)
     assert '"Later" had not begun' in report and "COULD NOT" not in report
     draft = await scheduled.get()
@@ -302,3 +302,5 @@ async def test_the_committee_is_told_about_dates_codes_and_trustees(town, commit
     await signed_in(town, coded.voter_key(coded.voters[0]), unb64(with_codes.id))
 
     assert (await town.audit()).passed
+    await scheduled.open()
+    await town.organiser.open(later_mixed)

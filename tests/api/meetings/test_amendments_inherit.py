@@ -6,7 +6,6 @@ from unittest.mock import patch
 import pytest
 
 from ballot.http.services import Services
-from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import commands as c
 from tests.support.both_audits import both
@@ -119,13 +118,6 @@ async def test_heads_and_the_casting_vote_are_inherited_but_not_the_majority(com
     contests = [contest("Less", "Yes", "No", method="motion")]
     amendment = await committee.add_vote(main.meeting, contests=contests, amends=main.id, inherits=True)
     assert await rules(amendment) == {"count_by": "heads"}
-
-
-async def test_inheriting_waits_until_every_node_is_upgraded(committee):
-    main = await contract(committee)
-    with patch.object(ClusterVersion, "of", return_value=8):
-        assert (await refused(amend(main, inherits=True))).refusal == "UpgradeNeeded"
-        await amend(main)
 
 
 async def test_a_reworded_repeat_keeps_the_inherited_rules(committee):

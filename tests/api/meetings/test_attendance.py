@@ -32,11 +32,6 @@ async def test_with_both_ways_neither_code_nor_mailbox_alone_makes_a_member_pres
     await mailbox.api.ask("POST", path, signed_by(key))
     await town.caught_up(mailbox)
     assert (await chair.show())["presence"]["present"] == 1
-    # An older program shows only one of the two. It may repeat what is recorded, but change nothing.
-    for api, needed in ((mailbox.api, "CodeNeeded"), (await signed_in(town, key), "MailboxNeeded")):
-        api.index = mailbox.api.index
-        assert (await api.ask("POST", path, {"present": True})).json()["present"]
-        assert await refusal(api.ask("POST", path, {"present": False})) == needed
     await chair.end()
 
 

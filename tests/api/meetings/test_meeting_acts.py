@@ -3,11 +3,9 @@
 import json
 import secrets
 import time
-from unittest.mock import patch
 
 import pytest
 
-from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes, orders
 from ballot.voting.definitions.definition import election_id
@@ -169,19 +167,6 @@ async def test_both_audits_accept_a_show_of_hands_and_a_declaration(town, commit
     (tmp_path / "export").write_bytes(await town.export())
     [report] = node.audits([tmp_path / "export"])
     assert report["findings"] == []
-
-
-async def test_during_an_upgrade_no_item_is_dropped_that_would_still_elect(committee):
-    meeting = await committee.meeting()
-    ruled = await committee.add_vote(meeting, contests=[AUDITORS])
-    untouched = await committee.add_vote(meeting, contests=[contest("Clerk", "Cy", unopposed=True)])
-    await decline(ruled, "Bo")
-    with patch.object(ClusterVersion, "of", return_value=7):
-        assert (await refused(ruled.post("/cancel"))).refusal == "UpgradeNeeded"
-        await untouched.post("/cancel")
-        assert ((await ruled.get())["status"], await officers(untouched)) == ("draft", [])
-        await Vote(committee, meeting).post("/cancel")
-    assert (await ruled.get())["status"] == "cancelled"
 
 
 async def test_the_invitation_names_unopposed_candidates(town, committee):

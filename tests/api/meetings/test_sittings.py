@@ -9,7 +9,7 @@ import pytest
 from ballot.ledger.format.base64url import unb64
 from ballot.reports.record import ResultRecord
 from tests.support.coded import in_days
-from tests.support.drafting import WEIGHTS, Committee, Vote, contest, during_upgrade, refused
+from tests.support.drafting import WEIGHTS, Committee, Vote, contest, refused
 from tests.support.meetings import MOTION, count_hands, first_event, motion, open_business
 from tests.support.minutes import minutes_text
 from tests.support.statements import sentences
@@ -175,8 +175,6 @@ async def test_a_sitting_is_corrected_only_in_the_adjournment_in_which_it_was_ca
         assert (await refused(room.call(number, None))).refusal == "UnknownSitting"
     assert (await refused(room.ask("PUT", "/sittings/2", {"place": "The library"}))).refusal == "MalformedBody"
     assert (await refused(room.call(2, "most"))).refusal == "BadDefinition"
-    with during_upgrade():
-        assert (await refused(room.call(2, None))).refusal == "UpgradeNeeded"
     await room.call(2, 1, place="The libary")
     assert (await room.call(2, 2, place="The libary"))["presence"]["needed"] == 2
     await room.resume(1)

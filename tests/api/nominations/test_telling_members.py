@@ -1,11 +1,9 @@
 """Members hear of a proposal that misspelt them, and of a result that needed no vote."""
 
 import json
-from unittest.mock import patch
 
 import pytest
 
-from ballot.ledger.cluster_version import ClusterVersion
 from tests.support.mail import text_of
 from tests.support.nominating import NAMES, Society
 from tests.support.town import refusal
@@ -59,8 +57,6 @@ async def test_a_concluded_result_is_mailed_in_full_and_again_after_a_change(tow
     assert not json.loads(await society.minutes()).get("date")
     await society.election("POST", "/conclude", {})
     assert json.loads(await society.minutes())["date"]
-    with patch.object(ClusterVersion, "of", return_value=8):
-        assert await refusal(society.election("POST", "/mail", order)) == "UpgradeNeeded"
     await society.election("POST", "/mail", order)
     await until(mails)
     assert f"without a vote: {ADA}" in mails()[0] and "http" not in mails()[0]

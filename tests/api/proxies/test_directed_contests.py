@@ -1,10 +1,7 @@
 """Members' answers to contested elections, through the routes."""
 
-from unittest.mock import patch
-
 import pytest
 
-from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.ledger.format.frame import frame_hash
 from ballot.voting import codes
@@ -122,18 +119,6 @@ async def test_instructions_keep_the_answers_and_do_not_repeat_their_summary(tow
     await voters.save([])
     given = await voters.proxy()
     assert (given["contests_directed"], given["directions"]["contest_answers"]) == (False, [])
-
-
-async def test_only_answers_to_contests_need_the_new_cluster_version(town):
-    voters = await with_proxy(town)
-    await voters.add(contests=[BOARD])
-    [board] = await voters.contests()
-    with patch.object(ClusterVersion, "of", return_value=8):
-        assert board["takes_answers"] and not (await voters.contests())[0]["takes_answers"]
-        assert (await refused(voters.save([marking(board, "Ann")]))).refusal == "UpgradeNeeded"
-        await voters.save([])
-        await voters.save(None)
-    assert [entry.kind for entry in await voters.forms()] == ["ProxyDirected"] * 2
 
 
 async def test_an_outdated_answer_can_only_be_kept_and_stays_readable(town):

@@ -7,7 +7,7 @@ import pytest
 from redis.asyncio import Redis
 
 from ballot.client.api import Refused
-from ballot.http.actions import own_offers, own_proxies
+from ballot.http.actions import own_proxies
 from ballot.http.actions.proxy_offers import Offers
 from ballot.http.plumbing import problems
 from ballot.ledger.format.base64url import b64, unb64
@@ -161,13 +161,6 @@ async def test_an_acceptance_that_fails_halfway_can_be_repeated(town):
         assert await flats.refusal(flats.bo, "POST", offer, {}) == "TooLate"
     await flats.ask(flats.bo, "POST", offer, {})
     assert (await flats.held_form(flats.bo))["own_text"] == CONDITION
-
-
-async def test_no_answers_wait_while_a_node_could_lose_them(town):
-    flats = await neighbours(town)
-    offer = await flats.offer(flats.bo)
-    with patch.object(own_offers, "FORMS_SINCE", 1000):
-        assert await flats.refusal(flats.ada, "PUT", f"{offer}/directions", await flats.form()) == "UpgradeNeeded"
 
 
 @pytest.mark.parametrize("erased", ["member", "everybody"])

@@ -1,19 +1,15 @@
 """A thousand people on lists: where they are allowed, and that the last of them can win."""
 
-from unittest.mock import patch
-
 import msgspec
 import pytest
 
-from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.definition import DefinitionError, check_definition, decode_definition
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from ballot.voting.seating.decision import Ruling
 from tests.support import node
 from tests.support.drafting import contest, refused, winners
-from tests.support.party_lists import list_question, long_lists
-from tests.support.town import refusal
+from tests.support.party_lists import long_lists
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
@@ -49,12 +45,8 @@ async def test_the_last_person_and_the_last_list_win_and_both_audits_agree(town,
         check_definition(msgspec.structs.replace(definition, rules_version=msgspec.UNSET))
 
 
-async def test_long_lists_wait_for_every_node_and_the_mix_net_says_why_it_refuses_them(town, committee):
+async def test_the_mix_net_says_why_it_refuses_long_lists(committee):
     vote = await committee.draft(questions=msgspec.to_builtins(QUESTIONS[1:]))
     assert (await refused(vote.patch(scheme="mixnet"))).cause == "lists_too_long_to_mix"
-    with patch.object(ClusterVersion, "of", return_value=8):
-        assert await refusal(town.organiser.draft("Long", QUESTIONS[1:])) == "UpgradeNeeded"
-        assert await refusal(committee.draft(contests=await vote.contests())) == "UpgradeNeeded"
-        await town.open_for(["short@long.example"], [list_question("closed_list", "AB C")])
     crowd = contest("Board", *QUESTIONS[0].options[:201], nominations={})
     assert (await refused(committee.draft(contests=[crowd]))).cause == "number_of_options"

@@ -20,8 +20,7 @@ from tests.support.membership import MEMBERS, NEW, Bench
 from tests.support.waiting import until
 from tests.world.log import follow, genesis
 
-OLD_STATUS = {"role": "follower", "term": 5, "last": 50, "voters": [1, 2, 3]}
-"""As a node of 0.7.0 answers."""
+STATUS = {"role": "follower", "term": 5, "last": 50, "voters": [1, 2, 3], "abstains": False, "members_since": 1}
 
 
 @asynccontextmanager
@@ -42,8 +41,8 @@ async def emptied(statuses, changes=()):
         task.cancel()
 
 
-async def test_it_rejoins_among_nodes_of_the_last_release():
-    async with emptied({2: OLD_STATUS, 3: OLD_STATUS}) as (core, joining):
+async def test_it_abstains_while_it_copies_the_log():
+    async with emptied({2: STATUS, 3: STATUS}) as (core, joining):
         await until(lambda: core.abstains)
         assert core.term == 6
         assert "is copying the log" in joining.alert()
@@ -51,7 +50,7 @@ async def test_it_rejoins_among_nodes_of_the_last_release():
 
 
 async def test_two_of_three_founders_begin_after_waiting(monkeypatch):
-    async with emptied({2: OLD_STATUS | {"term": 0, "last": 1}}) as (core, joining):
+    async with emptied({2: STATUS | {"term": 0, "last": 1}}) as (core, joining):
         await until(lambda: joining.alert().endswith("an answer from node 3"))
         monkeypatch.setattr(rejoin, "FOUNDING_S", 0)
         await until(joining.done.is_set)
@@ -63,7 +62,7 @@ async def test_it_finds_the_voters_of_today_through_a_founder():
     for order in (add_learner(NEW), promote(4), remove(3)):
         bench.change(order)
     changes = [bench.log.entry(index) for index in bench.log.conf_indexes[1:]]
-    status = OLD_STATUS | {"voters": [1, 2, 4], "members_since": changes[-1].index}
+    status = STATUS | {"voters": [1, 2, 4], "members_since": changes[-1].index}
     async with emptied({2: status, 4: status | {"term": 8}}, changes) as (core, _):
         await until(lambda: core.abstains)
         assert core.term == 9
@@ -76,7 +75,7 @@ def unsigned_change(kind, survivor):
 
 @pytest.mark.parametrize("survivor", [1, 2])
 async def test_one_peer_cannot_invent_a_recovery(survivor, caplog):
-    status = OLD_STATUS | {"role": "leader", "voters": [survivor], "members_since": 2}
+    status = STATUS | {"role": "leader", "voters": [survivor], "members_since": 2}
     async with emptied({2: status}, [unsigned_change(KIND, survivor)]) as (core, joining):
         await until(lambda: "a second node" in caplog.text or not core.is_surveying)
         assert joining.alert().endswith("an answer from node 3")
@@ -84,15 +83,15 @@ async def test_one_peer_cannot_invent_a_recovery(survivor, caplog):
 
 async def test_one_peer_cannot_say_that_another_was_removed(caplog):
     forgery = unsigned_change("NodeRemoved", 2)
-    status = OLD_STATUS | {"role": "leader", "voters": [2], "members_since": 2}
+    status = STATUS | {"role": "leader", "voters": [2], "members_since": 2}
     async with emptied({2: status}, [forgery]) as (core, joining):
         await until(lambda: "cannot be verified" in caplog.text)
         assert core.is_surveying
         assert joining.alert().endswith("an answer from node 3")
 
 
-@pytest.mark.parametrize("status", [None, {}, OLD_STATUS | {"term": -1}, OLD_STATUS | {"voters": "all"}])
+@pytest.mark.parametrize("status", [None, {}, STATUS | {"term": -1}, STATUS | {"voters": "all"}])
 async def test_a_malformed_status_is_no_answer(status, caplog):
-    async with emptied({2: OLD_STATUS, 3: status}) as (_, joining):
+    async with emptied({2: STATUS, 3: status}) as (_, joining):
         await until(lambda: "cannot be verified" in caplog.text)
         assert joining.alert().endswith("an answer from node 3")

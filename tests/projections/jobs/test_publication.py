@@ -22,9 +22,8 @@ from ballot.schemes.blind.voting.definition import Registrar
 from ballot.voting import commands as c
 from ballot.voting.definitions.definition import encode_definition
 from ballot.voting.election.book import definition_of, happens
-from ballot.voting.events import BallotCast, BallotsPublished, ElectionOpened
+from ballot.voting.events import BallotCast, BallotsPublished
 from ballot.voting.life_cycle import PUBLISHED
-from ballot.voting.versions import version_needed
 from tests.projections.jobs.leader import Leader
 from tests.support.views import store
 from tests.world.life import CLOSES_US, EPOCHS, VOTING_US, Life, toy_key
@@ -113,7 +112,6 @@ class Weighted(Life):
 async def test_with_several_weights_everything_is_published_together_after_the_close(leader: Publisher) -> None:
     life = Weighted("weighted", trustees=0, epochs=EPOCHS)
     await leader.open(life)
-    assert version_needed(leader.ledger.entries[-1].said(ElectionOpened)) == 5
     await leader.record(*map(life.cast, [*FIRST, *SECOND]))
     assert await leader.look(2) == []
     leader.now_us = CLOSES_US

@@ -17,9 +17,8 @@ from ballot.voting.counting.conditions import can_pass_outvoted, check_each_matt
 from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.counting.stability import could_change
 from ballot.voting.counting.words import conditions
-from ballot.voting.definitions.decision_rules import has_rules_of_version_6
 from ballot.voting.definitions.definition import DefinitionError, Question, Roll, check_questions
-from ballot.voting.drafts.documents import common_definition, encode_draft
+from ballot.voting.drafts.documents import common_definition
 from ballot.voting.drafts.draft import ElectionDraft
 from ballot.voting.election.preparing import check_voters
 from ballot.voting.franchise import Franchise
@@ -138,7 +137,6 @@ def test_only_the_new_rules_ask_for_the_new_version():
         (office(conditions=HOUSES), True),
     ):
         draft = ElectionDraft("Vote", [question], 0, 0)
-        assert has_rules_of_version_6(encode_draft(draft)) == is_new
         assert bool(common_definition(draft, Roll(0, ""), "", "").rules_version) == is_new
 
 

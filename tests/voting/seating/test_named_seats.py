@@ -6,10 +6,9 @@ from ballot.reports.catalogue import catalogue
 from ballot.reports.statements.decision import unopposed_statement
 from ballot.reports.wording import worded
 from ballot.voting.contests.model import DraftCandidate, DraftContest, NominationTerms
-from ballot.voting.definitions.decision_rules import has_rules_of_version_6
+from ballot.voting.definitions.decision_rules import rules_version_of
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.definitions.question import DefinitionError, Question
-from ballot.voting.drafts.documents import encode_draft
 from ballot.voting.drafts.draft import without_contests
 from ballot.voting.drafts.questions.as_contests import contests_of
 from ballot.voting.further_rounds.second_round import next_question
@@ -74,7 +73,7 @@ def test_the_rule_for_ties_says_who_is_representative():
 def test_two_nominees_for_two_offices_need_a_vote():
     draft = drafted(POSITION, called(nominee("Ada"), nominee("Bo")))
     assert [question.rules for question in draft.questions] == [RULES] and not draft.unopposed
-    assert has_rules_of_version_6(encode_draft(without_contests(draft)))
+    assert rules_version_of(draft.questions) == 6
     typed = DraftContest("5a", "approval", list(map(DraftCandidate, ("Ada", "Bo"))), rules=RULES, unopposed=True)
     with pytest.raises(DefinitionError, match="not all candidates can have the same seat"):
         saved(EMPTY, called(), contests=[typed])

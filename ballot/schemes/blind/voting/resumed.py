@@ -65,8 +65,6 @@ class CastSignedIn(Command, frozen=True, dict=True):
     meeting: bytes | None = None
     listed_as: bytes | None = None
 
-    since = 10
-
     @cached_property
     def cast(self) -> CastBallot:
         return CastBallot(self.election, self.body)

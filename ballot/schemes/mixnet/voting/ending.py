@@ -1,7 +1,5 @@
 """Ends other than a result: lost keys, giving up, and an interruption. And the erasure of the servers' key."""
 
-from typing import Annotated
-
 from msgspec import UNSET, UnsetType
 from msgspec.structs import asdict
 
@@ -19,7 +17,6 @@ from ....voting.election.trustees import invitation_of, invitation_rows
 from ....voting.life_cycle import CANCELLED, RUNNING, UNCOUNTED, Status, When
 from ....voting.scheme import GivingUp
 from ....voting.state import Place, View, clear, put
-from ....voting.versions import Since
 from ..problems import TOPIC
 from . import tables as own
 from .messages import U32, MixnetEvent, as_violation
@@ -102,7 +99,7 @@ def require_too_few_shares(view: View, event: GivingUp, now_us: int) -> None:
 
 class CancelInterrupted(Command, frozen=True):
     election: bytes
-    restored: Annotated[bool, Since(9)] = False
+    restored: bool = False
 
     leaders_duty = True
 
@@ -118,7 +115,7 @@ class MixCancelled(MixnetEvent, frozen=True, kw_only=True):
 
     election: Id
     eid: Hash
-    restored: Annotated[bool | UnsetType, Since(9)] = UNSET  # See `election/interruptions.py`.
+    restored: bool | UnsetType = UNSET  # See `election/interruptions.py`.
 
 
 def _interruption_rows(cancellation: CancelInterrupted | MixCancelled) -> list[Place]:
