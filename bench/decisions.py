@@ -26,7 +26,7 @@ from ballot.voting.definitions.definition import MAX_OPTIONS
 from ballot.voting.definitions.question import Question
 from ballot.voting.seating.contest import Contest
 from ballot.voting.seating.decision import Decision, Ruling, decide_election
-from ballot.voting.seating.look_ahead import SeatLimits
+from ballot.voting.seating.seat_limits import SeatLimits
 from ballot.voting.seating.workable import MAX_SEARCH, check_workable
 from bench.report import Row, show
 

@@ -31,6 +31,7 @@ from ...voting.drafts.draft import ElectionDraft
 from ...voting.meetings.agenda import NO_AGENDA, Agenda, AgendaItem
 from ...voting.meetings.open_business import BusinessEntry
 from ...voting.meetings.presence import Presence
+from ...voting.meetings.sittings import Adjournment
 from ...voting.remarks import NO_REMARKS, Remarks
 from ...voting.seating.decision import Decision
 from ...voting.seating.decision_types import DEPARTURES
@@ -102,7 +103,7 @@ class MeetingRecord:
     invited: Sequence[AgendaItem] = ()
     debated: Mapping[str, str] = field(default_factory=dict)
     dropped: frozenset[str] = frozenset()
-    adjournments: Sequence[tuple[int, int]] = ()
+    adjournments: Sequence[Adjournment] = ()
     notes: Mapping[str, str] = field(default_factory=dict)
     periods: Sequence[PeriodView] = ()
     members: Mapping[str, MemberCell] = field(default_factory=dict)

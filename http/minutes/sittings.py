@@ -44,10 +44,10 @@ def sitting_facts(sheet: MinutesSheet, meeting: MeetingRecord, attendance: Sitti
         return sheet.facts(*facts, ("minutes.sitting.announced", announced), quorum)
     facts.append(("minutes.began", sheet.dated(to_time(span.began_us))))
     for adjourned_us, resumed_us in meeting.adjournments:
-        if span.began_us < adjourned_us and not 0 < span.ended_us < adjourned_us:
+        if span.includes(adjourned_us):
             label = "minutes.sitting.adjourned" if adjourned_us == span.ended_us else "minutes.adjourned"
             facts.append((label, sheet.dated(to_time(adjourned_us))))
-        if span.began_us < resumed_us and not 0 < span.ended_us < resumed_us:
+        if resumed_us is not None and span.includes(resumed_us):
             facts.append(("minutes.resumed", sheet.dated(to_time(resumed_us))))
     return sheet.facts(*facts, quorum, *_attendance(sheet, attendance))
 

@@ -76,7 +76,10 @@ async def period_list(services: Services, user: bytes, election: bytes) -> Perio
 
     def began_while_adjourned(period: Period) -> bool:
         """An adjournment marks the members as gone one by one, so a holder may outlast the giver by a moment."""
-        return any(start < period.since_us and not 0 < end <= period.since_us for start, end in adjournments)
+        return any(
+            adjourned_us < period.since_us and (resumed_us is None or resumed_us > period.since_us)
+            for adjourned_us, resumed_us in adjournments
+        )
 
     def line(period: Period) -> PeriodView:
         return PeriodView(B64(period.voter), _id(period.holder), to_time(period.since_us), to_time(period.until_us))

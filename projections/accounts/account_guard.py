@@ -5,7 +5,7 @@ again. An erased account has no row, so its entries still change nothing.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
+from dataclasses import dataclass, field
 
 from ...ledger.format.entry import Entry
 from ...voting import tables as t
@@ -16,36 +16,32 @@ from ...voting.election.second_step import SECOND_STEP_KINDS, SecondStepEvent, c
 from ...voting.state import Change, Place, View, put
 from ..db.rows import BytesArray, Connection, select
 
-_AccountEvent = PasswordChanged | SecondStepEvent
-_KINDS = {"PasswordChanged", *SECOND_STEP_KINDS}
-_TAGS = "select user_id, tag from accounts where user_id = any(%b::bytea[])"
+_SecretEvent = PasswordChanged | SecondStepEvent
+_SECRET_KINDS = {"PasswordChanged", *SECOND_STEP_KINDS}
 
 
+@dataclass(frozen=True)
 class AccountGuard:
-    """Completes the changes of such entries in one batch."""
+    """What one batch of entries lacks. `read_account_guard` makes it."""
 
-    def __init__(self) -> None:
-        self._bare: dict[int, _AccountEvent] = {}
-        self._tags: Mapping[bytes, bytes] = {}
+    events: Mapping[int, _SecretEvent] = field(default_factory=dict)
+    """The events whose private part is lost, by the index of their entry."""
+    tags: Mapping[bytes, bytes] = field(default_factory=dict)
+    """The key of each account that these events name, by its user's id."""
 
-    async def load(self, connection: Connection, entries: Sequence[Entry], claims: Iterable[Claim]) -> list[Place]:
-        """Finds the accounts of the entries that lack their part, and returns their rows. `claims` are the batch's."""
-        self._bare = {entry.index: event for entry in entries if (event := _bare_event(entry))}
-        if not self._bare:
-            return []
-        users = {event.user for event in self._bare.values()}
-        new = {claim.person: claim.key[0] for claim in claims if claim.row is t.Account and claim.may_be_new}
-        self._tags = new | dict(await select(connection, _TAGS, (BytesArray([*users]),)))
-        return [t.Account.place(self._tags[user]) for user in users if user in self._tags]
+    @property
+    def places(self) -> list[Place]:
+        """The rows that `completed_changes` reads from its view."""
+        return [t.Account.place(tag) for tag in self.tags.values()]
 
-    def complete(self, view: View, entry: Entry, changes: list[Change]) -> list[Change]:
-        """Returns the changes of an entry of the batch, with those that a lost part would have led to."""
-        event = self._bare.get(entry.index)
+    def completed_changes(self, view: View, entry: Entry, changes: list[Change]) -> list[Change]:
+        """Returns an entry's changes, with those that its lost private part would have led to."""
+        event = self.events.get(entry.index)
         if event is None and entry.kind == "RecoveryCodeUsed":
             return [without_overflow(view, change) for change in changes]
-        if event is None:
+        if event is None or event.user not in self.tags:
             return changes
-        account = view.get(t.Account, self._tags[event.user]) if event.user in self._tags else None
+        account = view.get(t.Account, self.tags[event.user])
         if account is None or account.user_id != event.user:
             return changes
         if isinstance(event, PasswordChanged):
@@ -53,10 +49,25 @@ class AccountGuard:
         return [*changes, change_without_part(event, entry.index, account.tag)]
 
 
-def _bare_event(entry: Entry) -> _AccountEvent | None:
-    """Returns the entry's event, if it is about an account's secrets and had a private part that is not here."""
-    if entry.kind in _KINDS and entry.private is None and entry.private_digest:
-        with suppress(EventError):
-            event = read_event(entry)
-            return event if isinstance(event, _AccountEvent) else None
-    return None
+async def read_account_guard(connection: Connection, entries: Sequence[Entry], claims: Iterable[Claim]) -> AccountGuard:
+    """Finds the accounts whose entries lack their private part. `claims` show the batch's new accounts."""
+    events = {entry.index: event for entry in entries if (event := _event_with_lost_secret(entry))}
+    if not events:
+        return AccountGuard()
+    users = {event.user for event in events.values()}
+    query = "select user_id, tag from accounts where user_id = any(%b::bytea[])"
+    stored_tags = dict(await select(connection, query, (BytesArray(list(users)),)))
+    new_tags = {claim.person: claim.key[0] for claim in claims if claim.row is t.Account and claim.may_be_new}
+    return AccountGuard(events, {user: tag for user, tag in (new_tags | stored_tags).items() if user in users})
+
+
+def _event_with_lost_secret(entry: Entry) -> _SecretEvent | None:
+    """Returns the entry's event, if it is about a password or a second step and its private part is lost."""
+    is_lost = entry.private is None and bool(entry.private_digest)
+    if entry.kind not in _SECRET_KINDS or not is_lost:
+        return None
+    try:
+        event = read_event(entry)
+    except EventError:
+        return None
+    return event if isinstance(event, _SecretEvent) else None

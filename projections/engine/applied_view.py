@@ -13,7 +13,7 @@ from ...voting.election.ownership import AddressTag, Claim, claims, rows_for_res
 from ...voting.fold import fold
 from ...voting.rules import asks, check
 from ...voting.state import Change, Place, Put
-from ..accounts.account_guard import AccountGuard
+from ..accounts.account_guard import AccountGuard, read_account_guard
 from ..db.rows import BytesArray, Connection, select
 from ..roll.member_index import search_tags
 from ..scheme import node_schemes
@@ -38,7 +38,7 @@ class AppliedView(RowCache):
         self._address_tag = address_tag
         self._claims: dict[int, list[Claim]] = {}
         self._tagged: set[tuple[bytes, bytes]] | None = None
-        self._accounts = AccountGuard()
+        self._account_guard = AccountGuard()
         self.void = 0
         self.skipped: list[tuple[int, str, str]] = []
         self.signature_checks = [check for scheme in node_schemes() for check in scheme.signature_checks()]
@@ -52,7 +52,8 @@ class AppliedView(RowCache):
             self._claims = {entry.index: claims(entry) for entry in entries}
             claimed = [claim for said in self._claims.values() for claim in said]
             places += [claim.place for claim in claimed]
-            places += await self._accounts.load(connection, entries, claimed)
+            self._account_guard = await read_account_guard(connection, entries, claimed)
+            places += self._account_guard.places
             places += await self._load_for_restoring(connection)
         for wanted in self.missing_in_parts(places):
             for name, keys in wanted.items():
@@ -84,7 +85,7 @@ class AppliedView(RowCache):
             return []
         changes = self._with_name_tags(entry, fold(self._without_others(self._without_unsigned(entry))))
         if self._address_tag is not None:
-            changes = self._accounts.complete(self, entry, changes)
+            changes = self._account_guard.completed_changes(self, entry, changes)
         self.change(entry.index, changes)
         return changes
 
@@ -113,7 +114,7 @@ class AppliedView(RowCache):
         return left
 
     def _without_unsigned(self, entry: Entry) -> Entry:
-        if all(check.accepts(self, entry) for check in self.signature_checks):
+        if all(check.admit(self, entry) for check in self.signature_checks):
             return entry
         self._skip(entry, "UnsignedBallot")
         log.error("a ballot in the log is not signed", extra={"index": entry.index})

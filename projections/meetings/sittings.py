@@ -17,14 +17,14 @@ async def read_adjournments(connection: Connection, meeting: bytes) -> list[Adjo
     adjournments: list[Adjournment] = []
     for header, public in await select(connection, _ADJOURNMENTS, {"meeting": meeting}):
         entry = parse(header, public)
-        is_adjourned = bool(adjournments) and not adjournments[-1][1]
+        is_adjourned = bool(adjournments) and adjournments[-1].resumed_us is None
         if entry.kind == "MeetingAdjourned" and not is_adjourned:
-            adjournments.append((entry.time_us, 0))
+            adjournments.append(Adjournment(entry.time_us))
         elif entry.kind == "MeetingResumed" and is_adjourned:
-            adjournments[-1] = adjournments[-1][0], entry.time_us
+            adjournments[-1] = adjournments[-1]._replace(resumed_us=entry.time_us)
     return adjournments
 
 
 async def read_spans(connection: Connection, meeting: MeetingRow) -> list[SittingSpan]:
     adjournments = await read_adjournments(connection, meeting.election)
-    return sitting_spans(meeting.sittings, adjournments, meeting.began_us, meeting.ended_us)
+    return sitting_spans(meeting.sittings, adjournments, meeting.began_us or None, meeting.ended_us or None)

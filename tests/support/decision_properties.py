@@ -30,7 +30,8 @@ from ballot.voting.seating.courses import VotingRound
 from ballot.voting.seating.decision import Proceedings, decide_election
 from ballot.voting.seating.decision_types import LaterRound, NewContest, Ruling, Withdrawal
 from ballot.voting.seating.editions import CURRENT, questions_can_differ
-from ballot.voting.seating.look_ahead import LookAhead, SeatLimits
+from ballot.voting.seating.look_ahead import LookAhead
+from ballot.voting.seating.seat_limits import SeatLimits
 from ballot.voting.seating.ties import TieRuling
 from ballot.voting.seating.workable import check_limits
 from tests.support import node, seating_reference

@@ -5,27 +5,39 @@ from typing import NamedTuple
 
 from .. import tables as t
 
-Adjournment = tuple[int, int]
-"""When the meeting was adjourned, and when it was resumed, which is 0 if it was not."""
+
+class Adjournment(NamedTuple):
+    """When a meeting was adjourned, and when it was resumed, if it was."""
+
+    adjourned_us: int
+    resumed_us: int | None = None
 
 
 class SittingSpan(NamedTuple):
-    """`began_us` is 0 if the sitting has not begun, and `ended_us` if it has not ended."""
+    """When a sitting began and ended. A time is None if that has not happened."""
 
     sitting: t.Sitting
-    began_us: int
-    ended_us: int
+    began_us: int | None = None
+    ended_us: int | None = None
 
     @property
     def is_second_call(self) -> bool:
-        """Tells whether it began as soon as it was called, without an adjournment."""
-        return 0 < self.began_us == self.sitting.called_us
+        """Tells whether the sitting began as soon as it was called, without an adjournment."""
+        return self.began_us == self.sitting.called_us
 
-    def overlaps(self, since_us: int, until_us: int) -> bool:
-        """Tells whether a period falls partly into the sitting. Its `until_us` is 0 if it has not ended."""
-        if not self.began_us or 0 < until_us <= self.began_us:
+    def includes(self, time_us: int) -> bool:
+        """Tells whether a time is after the sitting's beginning, and not after its end."""
+        if self.began_us is None:
             return False
-        return not 0 < self.ended_us <= since_us
+        return self.began_us < time_us and (self.ended_us is None or time_us <= self.ended_us)
+
+    def overlaps(self, since_us: int, until_us: int | None) -> bool:
+        """Tells whether a period falls partly into the sitting. `until_us` is None if the period has not ended."""
+        if self.began_us is None:
+            return False
+        ends_before_sitting = until_us is not None and until_us <= self.began_us
+        begins_after_sitting = self.ended_us is not None and self.ended_us <= since_us
+        return not (ends_before_sitting or begins_after_sitting)
 
 
 def first_sitting(meeting: bytes, quorum: str) -> t.Sitting:
@@ -44,27 +56,34 @@ def sitting_at_time(sittings: Sequence[t.Sitting], time_us: int) -> t.Sitting:
 
 
 def sitting_spans(
-    sittings: Sequence[t.Sitting], adjournments: Sequence[Adjournment], began_us: int, ended_us: int
+    sittings: Sequence[t.Sitting], adjournments: Sequence[Adjournment], began_us: int | None, ended_us: int | None
 ) -> list[SittingSpan]:
-    """Says when each sitting began and ended. An adjournment in which none was called is only a break.
+    """Says when each sitting began and ended, given the meeting's own times.
+
+    An adjournment in which no sitting was called is only a break.
 
     >>> sittings = [t.Sitting(b"m", 1), t.Sitting(b"m", 2, called_us=15), t.Sitting(b"m", 3, called_us=45)]
-    >>> [span[1:] for span in sitting_spans(sittings, [(20, 30), (40, 50)], 10, 60)]
+    >>> spans = sitting_spans(sittings, [Adjournment(20, 30), Adjournment(40, 50)], 10, 60)
+    >>> [(span.began_us, span.ended_us) for span in spans]
     [(10, 15), (15, 40), (50, 60)]
     """
     gaps = [_gap_before(sitting, adjournments) for sitting in sittings[1:]]
-    beginnings = [began_us, *(until_us for _, until_us in gaps)]
-    endings = [*(since_us for since_us, _ in gaps), ended_us]
-    spans = []
-    for sitting, beginning, ending in zip(sittings, beginnings, endings, strict=True):
-        has_begun = beginning and not 0 < ending < beginning  # The next one may be called in the same adjournment.
-        spans.append(SittingSpan(sitting, beginning, ending) if has_begun else SittingSpan(sitting, 0, 0))
-    return spans
+    beginnings = [began_us, *(gap.resumed_us for gap in gaps)]
+    endings = [*(gap.adjourned_us for gap in gaps), ended_us]
+    return list(map(_span, sittings, beginnings, endings, strict=True))
+
+
+def _span(sitting: t.Sitting, began_us: int | None, ended_us: int | None) -> SittingSpan:
+    """Returns the sitting's span. If the next sitting was called in the same adjournment, this one never began."""
+    if began_us is None or (ended_us is not None and ended_us < began_us):
+        return SittingSpan(sitting)
+    return SittingSpan(sitting, began_us, ended_us)
 
 
 def _gap_before(sitting: t.Sitting, adjournments: Sequence[Adjournment]) -> Adjournment:
-    """Returns the adjournment in which it was called. A second call has none, and takes effect at once."""
+    """Returns the adjournment in which the sitting was called. A second call has one that takes no time."""
+    called_us = sitting.called_us
     for adjourned_us, resumed_us in adjournments:
-        if adjourned_us < sitting.called_us and not 0 < resumed_us < sitting.called_us:
-            return adjourned_us, resumed_us
-    return sitting.called_us, sitting.called_us
+        if adjourned_us < called_us and (resumed_us is None or resumed_us >= called_us):
+            return Adjournment(adjourned_us, resumed_us)
+    return Adjournment(called_us, called_us)

@@ -6,7 +6,7 @@ In: counted questions and rulings. Out: a decision for each contest. Start readi
 | ----------------------- | ---------------------------------------------------- |
 | Decisions               | `decision`, `decision_types`, `unopposed`            |
 | The finishing order     | `contest`, `courses`, `finishing_order`, `ties`      |
-| Who fits                | `board`, `look_ahead`                                |
+| Who fits                | `board`, `seat_limits`, `look_ahead`                 |
 | The walk                | `walk`                                               |
 | The next round          | `runoff`                                             |
 | Filling a contest       | `filling`                                            |

@@ -7,9 +7,9 @@ from ..counting.result_types import VerdictName
 from .board import AWAITING, Board
 from .courses import VotingRound
 from .decision_types import DecisionVerdict, NextStep, OpenReason, OpenTie, TieSubject, Unfilled
-from .look_ahead import SeatLimits
 from .other_offices import OtherOffices, Prospect, Prospects
 from .runoff import next_plan
+from .seat_limits import SeatLimits
 from .ties import Tier, decisive_draw
 from .walk import TooManyWays, WalkOutcome, WalkStart, every_outcome, until_first_tie
 

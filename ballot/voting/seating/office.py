@@ -10,8 +10,8 @@ from .contest import BallotsNeeded, Contest
 from .courses import VotingRound
 from .decision_types import Decision, OpenTie, PassedOver, Ruling
 from .filling import Filling
-from .look_ahead import SeatLimits
 from .other_offices import OtherOffices, Prospects
+from .seat_limits import SeatLimits
 from .ties import Tier, TieRuling, among, common_tiers, members, split
 
 

@@ -12,8 +12,9 @@ from .contest import BallotsNeeded
 from .courses import Course, VotingRound, is_drawn
 from .decision_types import FurtherCount, PassedOver
 from .finishing_order import VOID
-from .look_ahead import LookAhead, SeatLimits
+from .look_ahead import LookAhead
 from .runoff import runoff_field
+from .seat_limits import SeatLimits
 from .ties import Draw, Tier, decisive_draw, leading, members, split
 
 MOST_WAYS = 1000

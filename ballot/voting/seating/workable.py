@@ -11,7 +11,7 @@ from ..counting.conditions import check_each_matters, conditions_of, rule_of
 from ..counting.seat_rules import is_recounted, limits_of
 from ..counting.traits import traits_of
 from ..definitions.question import DefinitionError, Question, checking, rule_error
-from .look_ahead import SeatLimits
+from .seat_limits import SeatLimits
 
 MAX_SEARCH = 50_000
 """The bound on `SeatLimits.search_size`."""

@@ -88,7 +88,7 @@ class ScratchTables:
         for check in self._runner.view.signature_checks:
             for entry in entries:
                 if entry.private is not None and entry.index not in skipped:
-                    check.proposed(entry)
+                    check.trust_entry(entry)
 
     async def _run(self, *statements: Statement) -> None:
         async with AsyncRawCursor(self._connection) as cursor:

@@ -63,7 +63,7 @@ def recorded(body: bytes, *checked: tuple[bytes, bytes], **more: bytes) -> list[
     view.keep("elections", [(ELECTION,)], [[row.get(column) for column in columns]])
     entry: Entry = chain(happens(BallotCast(election=ELECTION, eid=LOG.eid, **more), body), after=LOG.entries[-1])[0]
     for one in checked:
-        view.signature_checks[0].checked(c.CastBallot(*one))
+        view.signature_checks[0].trust_command(c.CastBallot(*one))
     return [change.table for change in view.fold(entry) if isinstance(change, Put)]
 
 
