@@ -33,7 +33,7 @@ def typed(monkeypatch: pytest.MonkeyPatch) -> Callable[..., Result]:
             return genesis() if confirm([f"the plan, force {force}"]) else None
 
         monkeypatch.setattr("ballot.node.cli.settings_or_exit", settings)
-        monkeypatch.setattr("ballot.node.recover.recover", recover)
+        monkeypatch.setattr("ballot.node.cli.recover", recover)
         return CliRunner().invoke(main, ["node", "recover", *arguments], input=typed)
 
     return run
