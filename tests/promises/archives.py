@@ -19,7 +19,14 @@ def archives_in(folder):
 
 
 FORMATS = archives_in(DATA / "stored")
+FORMATS_WITH_CASES = FORMATS[9:]
+"""Since format 10, an archive has further servers, each in a folder: see `cases.py`."""
 HOSTS = archives_in(DATA / "hosts")
+
+
+def write_archive(folder, file):
+    with tarfile.open(file, "w:xz", preset=9) as archive:
+        archive.add(folder, ".")
 
 
 def archive_name(file):

@@ -12,13 +12,13 @@ import json
 import shutil
 import subprocess
 import sys
-import tarfile
 import tempfile
 from pathlib import Path
 
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64
 from ballot.local.embedded import EmbeddedPostgres
+from tests.promises.archives import write_archive
 from tests.promises.stored_contests import hold_contests
 from tests.promises.stored_corrections import hold_corrections
 from tests.promises.stored_schemes import open_each_scheme, vote_in_each
@@ -70,8 +70,7 @@ def keep(file):
         shutil.copytree(machine.folder.path, kept / "host", ignore=left_out)
         for part in (newest, newest.with_suffix(".json")):
             shutil.copy(part, kept / "host" / "backups")
-        with tarfile.open(file, "w:xz") as archive:
-            archive.add(kept, ".")
+        write_archive(kept, file)
 
 
 if __name__ == "__main__":
