@@ -1,40 +1,50 @@
 """Ballots that were confirmed or opened under version 0.5, which compared names and answers more strictly.
 
-A confirmation and a meeting's beginning are recorded as that version records them while some node still runs it.
+`stored_earlier_rules.py` has kept the confirmations and the beginnings of meetings, as that version records them.
 """
 
-from contextlib import nullcontext
 from unittest.mock import patch
 
 import pytest
 
-from ballot.voting.contests import ballot, names
+from ballot.voting.contests import names
 from ballot.voting.write_in import normal_form
-from tests.support.drafting import EMPLOYER, contest, during_upgrade, employee, refused, winners
+from tests.promises.cases import stored_cases
+from tests.promises.stored_earlier_rules import (
+    ARCHIVE,
+    BOARD,
+    BOARD_SETTINGS,
+    CHAIR,
+    CHAIR_WITH_ROUNDS,
+    LLOYDS,
+    MEMBERS,
+    OFFICES,
+)
+from tests.support.drafting import EMPLOYER, contest, employee, refused, winners
+from tests.support.in_process import InProcessCluster
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.extended]
+pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
-LLOYDS = [employee("Ada", "Lloyd's"), employee("Bo", "Lloyd\u2019s")]
-BOARD = contest("Board", nominations={"details": [EMPLOYER]}, rules={"seats": 2})
-CHAIR = contest("Chair", "Cy", "Di")
-OFFICES = [contest("Clerk", nominations={}), contest("Auditor", nominations={})]
 JANS = [{"name": "Jan de Vries", "member": "Ada"}, {"name": "Jan De Vries", "member": "Bo"}]
-TWO_SPELLINGS = [["Ada"], [{"name": "ADA", "member": ""}]]
+
+
+@pytest.fixture(scope="module")
+def cases():
+    with stored_cases(ARCHIVE, "server", InProcessCluster) as cases:
+        yield cases
+
+
+@pytest.fixture
+def committee(cases):
+    return cases.committee
 
 
 async def unopposed(vote):
     return [position["names"] for position in (await vote.get())["unopposed"]]
 
 
-async def confirmed_earlier(committee, contests, positions, unopposed="elected", **fields):
-    vote = await committee.draft(("Ada", "Bo", "Cy"), contests=contests, **fields)
-    with during_upgrade():
-        await vote.nominate(positions, unopposed)
-    return vote
-
-
-async def test_a_cap_unseats_nobody_even_if_the_ballot_is_confirmed_again_and_corrected(committee):
-    vote = await confirmed_earlier(committee, [BOARD, CHAIR], [LLOYDS])
+async def test_a_cap_unseats_nobody_even_if_the_ballot_is_confirmed_again_and_corrected(cases):
+    vote = cases["cap and chair"]
     assert await unopposed(vote) == [["Ada", "Bo"]]
     await vote.nominate([])
     await vote.open()
@@ -42,8 +52,8 @@ async def test_a_cap_unseats_nobody_even_if_the_ballot_is_confirmed_again_and_co
     assert await unopposed(vote) == [["Ada", "Bo"]]
 
 
-async def test_a_new_call_has_the_corrected_rules(committee):
-    vote = await confirmed_earlier(committee, [BOARD], [LLOYDS])
+async def test_a_new_call_has_the_corrected_rules(cases):
+    vote = cases["cap"]
     await vote.nominations("DELETE")
     assert await unopposed(vote) == [["Ada", "Bo"]]
     await vote.patch(contests=[BOARD])
@@ -51,11 +61,10 @@ async def test_a_new_call_has_the_corrected_rules(committee):
     assert await unopposed(vote) == []
 
 
-@pytest.mark.parametrize("settings", [{"write_ins": 1}, {"rules": {"seats": 2, "terms": ["2 years", "1 year"]}}])
-@pytest.mark.parametrize("are_typed", [True, False])
-async def test_terms_and_write_ins_unseat_nobody_even_in_corrections(committee, settings, are_typed):
-    board = contest("Board", *("Ada", "Bo") * are_typed, nominations={}, rules={"seats": 2}) | settings
-    vote = await confirmed_earlier(committee, [board, CHAIR], [] if are_typed else [["Ada", "Bo"]])
+@pytest.mark.parametrize("setting", BOARD_SETTINGS)
+@pytest.mark.parametrize("source", ["typed", "nominated"])
+async def test_terms_and_write_ins_unseat_nobody_even_in_corrections(cases, setting, source):
+    vote = cases[f"{source} with {setting}"]
     await vote.open()
     vote = await vote.make("/reissue", mail=False)
     vote = await vote.make("/reissue", mail=False, contests=(await vote.get("/reissue"))["contests"])
@@ -65,8 +74,8 @@ async def test_terms_and_write_ins_unseat_nobody_even_in_corrections(committee, 
 
 
 @pytest.mark.parametrize("is_erased", [True, False])
-async def test_a_result_with_two_spellings_can_be_concluded(committee, is_erased):
-    vote = await confirmed_earlier(committee, OFFICES, TWO_SPELLINGS, one_office=True)
+async def test_a_result_with_two_spellings_can_be_concluded(cases, is_erased):
+    vote = cases["two spellings to erase" if is_erased else "two spellings"]
     await vote.patch(contests=await vote.contests())
     await vote.nominate([])
     if is_erased:
@@ -76,8 +85,8 @@ async def test_a_result_with_two_spellings_can_be_concluded(committee, is_erased
     assert await unopposed(vote) == [["Ada"], ["ADA"]]
 
 
-async def test_whoever_stays_elected_cannot_win_a_second_office_under_another_spelling(committee):
-    vote = await confirmed_earlier(committee, [OFFICES[0], contest("Chair", "ADA", "Di")], [["Ada"]], one_office=True)
+async def test_whoever_stays_elected_cannot_win_a_second_office_under_another_spelling(cases):
+    vote = cases["second office"]
     assert (await refused(vote.open())).cause == "unopposed_with_other_office"
     await vote.patch(contests=[OFFICES[0], CHAIR])
     await vote.open()
@@ -85,38 +94,30 @@ async def test_whoever_stays_elected_cannot_win_a_second_office_under_another_sp
 
 
 async def meeting_with(committee, contests):
-    meeting = await committee.meeting(("Ada", "Bo", "Cy"), one_office=True)
+    meeting = await committee.meeting(MEMBERS, one_office=True)
     return [await committee.add_vote(meeting, contests=[office]) for office in contests]
 
 
-async def test_a_meeting_can_end_with_the_offices_that_were_declared(committee):
-    clerk, auditor = await meeting_with(committee, OFFICES)
-    with during_upgrade():
-        await clerk.nominate(TWO_SPELLINGS)
+async def test_a_meeting_can_end_with_the_offices_that_were_declared(cases, committee):
+    clerk, auditor = cases["declared clerk"], cases["declared auditor"]
     await committee.ask("POST", f"/meetings/{clerk.meeting}/end", {})
     assert [await unopposed(clerk), await unopposed(auditor)] == [[["Ada"]], [["ADA"]]]
 
 
-async def meeting_that_began(committee, is_earlier):
-    with during_upgrade() if is_earlier else nullcontext():
-        return await committee.meeting(("Ada", "Bo"), one_office=True)
-
-
 @pytest.mark.parametrize("is_earlier", [True, False])
-async def test_a_meeting_keeps_its_rule_for_somebody_who_stood_in_an_annulled_vote(committee, is_earlier):
-    meeting = await meeting_that_began(committee, is_earlier)
-    chair = await committee.add_vote(meeting, contests=[CHAIR])
+async def test_a_meeting_keeps_its_rule_for_somebody_who_stood_in_an_annulled_vote(cases, committee, is_earlier):
+    [chair] = [cases["chair in session"]] if is_earlier else await meeting_with(committee, [CHAIR])
     await chair.open()
     await chair.count({"Di": 7})
-    clerk = await committee.add_vote(meeting, contests=[contest("Clerk", "Cy", unopposed=True)])
+    clerk = await committee.add_vote(chair.meeting, contests=[contest("Clerk", "Cy", unopposed=True)])
     repeat = await chair.make("/annul", reason="Too early.")
     await committee.ask("DELETE", f"/elections/{repeat.id}")
     assert await unopposed(clerk) == ([] if is_earlier else [["Cy"]])
 
 
-async def test_a_meeting_in_session_keeps_whom_it_has_declared_even_after_a_later_call(committee):
-    meeting = await meeting_that_began(committee, is_earlier=True)
-    clerk = await committee.add_vote(meeting, contests=[contest("Clerk", "CY", unopposed=True)])
+async def test_a_meeting_in_session_keeps_whom_it_has_declared_even_after_a_later_call(cases, committee):
+    clerk = cases["clerk in session"]
+    meeting = clerk.meeting
     chair = await committee.add_vote(meeting, contests=[CHAIR])
     with (  # Version 0.5 let this vote open.
         patch("ballot.http.actions.ballots.require_no_office_holder"),
@@ -144,16 +145,12 @@ async def test_a_meeting_tells_two_members_with_nearly_the_same_name_apart(commi
     assert await unopposed(auditor) == [["Jan De Vries"]]
 
 
-async def test_the_opening_checks_what_the_confirmation_would_refuse_today(committee):
-    chair = contest("Chair", nominations={}, rules={"needs": ">=2/3", "further_rounds": [{"needs": ">1/2"}]})
-    with patch.object(ballot, "_check_order_of_offices"):
-        vote = await confirmed_earlier(
-            committee, [chair, OFFICES[0]], [["Ada"], ["Ada", "Cy"]], "yes_no", one_office=True
-        )
+async def test_the_opening_checks_what_the_confirmation_would_refuse_today(cases):
+    vote = cases["office that cannot wait"]
     assert (await refused(vote.open())).cause == "office_cannot_wait"
     with patch("ballot.http.actions.ballots.check_people_at_opening"):
         assert (await refused(vote.open())).cause == "office_cannot_wait"
-    await vote.patch(contests=[chair | {"rules": {"needs": ">=2/3"}}, OFFICES[0]])
+    await vote.patch(contests=[CHAIR_WITH_ROUNDS | {"rules": {"needs": ">=2/3"}}, OFFICES[0]])
     await vote.open()
 
 

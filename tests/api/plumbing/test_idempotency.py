@@ -1,14 +1,16 @@
 """What counts as the same request under an Idempotency-Key, and what the log keeps of it."""
 
 import asyncio
+import json
 import secrets
 from itertools import permutations
 from unittest.mock import patch
 
 import pytest
 
-from ballot.ledger.cluster_version import ClusterVersion
 from ballot.ledger.format.base64url import b64, unb64
+from tests.promises.cases import stored_cases
+from tests.promises.stored_earlier_rules import ARCHIVE
 from tests.support.api.accounts import create, organiser
 from tests.support.api.erasure import erase
 from tests.support.api.keyed_script import REUSED, Script, address, refusal_of, voters
@@ -149,21 +151,23 @@ async def test_a_removal_with_a_used_key_is_refused_if_a_voter_would_stay(town, 
     assert await roll_size(script) == 4
 
 
-async def test_a_fingerprint_from_before_the_upgrade_matches_its_retry(town):
-    script = await script_with_draft(town)
-    rows = members()
-    draft = {"title": "Lunch", "questions": [question("Fruit?", "Apple", "Pear")]}
-    requests = [
-        ("addToRoll", {"voters": rows}, {"voters": swapped(rows, "weight")}),
-        ("changeRoll", {"add": members()}, {"add": members()}),
-        ("draftElection", draft, {"title": "Other"}),
-    ]
-    with patch.object(ClusterVersion, "of", return_value=9):
-        for request in requests:
-            await script.refuses(*request)
-    for request in requests:
-        await script.refuses(*request)
-    assert await roll_size(script) == 6
+@pytest.fixture
+def cases():
+    with stored_cases(ARCHIVE, "server") as cases:
+        yield cases
+
+
+@pytest.mark.extended
+async def test_a_fingerprint_from_before_the_upgrade_matches_its_retry(cases):
+    stored = json.loads((cases.folder / "requests.json").read_text())
+    script = Script(cases.town)
+    script.key = stored["key"]
+    script.ids["election"] = cases["keyed"].id
+    size = await roll_size(script)
+    for name, body, change in stored["requests"]:
+        assert refusal_of(await script.send(name, body | change)) == REUSED
+        await script.done(name, body)
+    assert await roll_size(script) == size
 
 
 async def test_an_api_key_gets_the_same_check(town):
@@ -189,13 +193,11 @@ async def test_once_a_person_is_erased_the_server_cannot_tell_her_address_from_a
             assert "erased since" in (await script.send(name, body)).json["detail"]
 
 
-async def test_nothing_new_is_written_without_the_header_or_while_a_node_is_older(town):
+async def test_nothing_new_is_written_without_the_header(town):
     script = await script_with_draft(town)
     start = town.organiser_account.api.index
     await town.ask("POST", f"/api/elections/{script.ids['election']}/roll", town.organiser_account, voters(address()))
-    with patch.object(ClusterVersion, "of", return_value=8):
-        await script.done("addToRoll", voters(address()))
-    assert await roll_size(script) == 2
+    assert await roll_size(script) == 1
     assert [entry for entry in (await town.entries())[start:] if "idempotency" in entry.fields] == []
 
 
