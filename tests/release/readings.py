@@ -36,7 +36,7 @@ def readings_of(revision, inputs):
     """Returns how this commit, or without one the working tree, reads each input."""
     with tempfile.TemporaryDirectory(prefix="ballot-release-") as code:
         environment = shortcuts() | (unpack(revision, Path(code)) if revision else {})
-        path = os.pathsep.join([environment["PYTHONPATH"], str(READER.parent), str(ROOT)])
+        path = os.pathsep.join([environment["PYTHONPATH"], str(ROOT)])
         cluster = EarlierCluster.temporary(nodes=1, settings=environment)
         try:
             cluster.start()
