@@ -14,7 +14,7 @@ from ballot.voting.definitions.definition import check_questions
 from ballot.voting.drafts.editing import draft_of
 from ballot.voting.drafts.requests import DraftBody
 from scripts import command_index
-from tests.support.api.schemas import api_document, violations
+from tests.support.manual import code_blocks, faults_of_request
 from tests.support.source_tree import module_name, product_code
 
 ROOT = Path(__file__).parents[1]
@@ -80,34 +80,24 @@ def test_the_examples_in_docstrings_are_right(module: str) -> None:
     assert doctest.testmod(importlib.import_module(module)).failed == 0
 
 
-def code_blocks(pattern, language):
-    pages = sorted(ROOT.glob(pattern))
-    return [block for page in pages for block in re.findall(rf"```{language}\n(.*?)```", page.read_text(), re.S)]
+def blocks_in(pattern, language):
+    return [block for page in sorted(ROOT.glob(pattern)) for block in code_blocks(page.read_text(), language)]
 
 
 def test_the_examples_of_election_files_are_valid() -> None:
-    files = [file for file in code_blocks("docs/reference/election-file.md", "json") if '"trustees"' not in file]
+    files = [file for file in blocks_in("docs/reference/election-file.md", "json") if '"trustees"' not in file]
     assert files
     for file in files:
         check_questions(draft_of(msgspec.json.decode(file, type=DraftBody)).questions)
 
 
 def test_the_examples_of_questions_are_valid():
-    questions = [
-        json.loads(block) for block in code_blocks("docs/reference/counting*.md", "json") if '"method"' in block
-    ]
+    questions = [json.loads(block) for block in blocks_in("docs/reference/counting*.md", "json") if '"method"' in block]
     assert questions
     for question in questions:
         check_questions(draft_of(msgspec.convert({"title": "Example", "questions": [question]}, DraftBody)).questions)
 
 
-@pytest.mark.parametrize("example", code_blocks("docs/**/*.md", "http"), ids=lambda example: example.splitlines()[0])
+@pytest.mark.parametrize("example", blocks_in("docs/**/*.md", "http"), ids=lambda example: example.splitlines()[0])
 def test_an_example_of_a_request_fits_its_route(example):
-    head, _, body = example.partition("\n\n")
-    method, address, *_ = head.split()
-    path, _, query = address.replace("{id}", "{election}").partition("?")
-    operation = api_document()["paths"][path][method.lower()]
-    parameters = {parameter.get("name") for parameter in operation.get("parameters", ())}
-    assert set(re.findall(r"(\w+)=", query)) <= parameters
-    if body:
-        assert violations(operation["requestBody"]["content"]["application/json"]["schema"], json.loads(body)) == []
+    assert faults_of_request(example) == []

@@ -8,6 +8,7 @@ from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 
 from ballot.ledger.format.base64url import b64
+from tests.support.manual import code_blocks
 from tests.support.waiting import PATIENCE_S
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
@@ -27,6 +28,36 @@ async def running(town, program, *arguments, folder=None):
         with suppress(ProcessLookupError):
             process.kill()
         await process.wait()
+
+
+async def new_organiser(town):
+    """Returns her address. She has no password, like the first organiser of `make up`."""
+    account = await town.account()
+    await town.cluster.grant(account.email, "organiser")
+    return account.email
+
+
+async def check_election_example(town, manual):
+    """Runs the manual's election.py, which must end as its README says."""
+    [ending] = code_blocks(manual.page("examples/README.md"), "text")
+    async with running(town, manual.root / "examples/election.py", await new_organiser(town)) as process:
+        output, _ = await process.communicate()
+    assert output.decode().endswith(ending), output.decode()
+    assert process.returncode == 0
+
+
+async def check_readme_program(town, manual, folder):
+    """Runs the program in the manual's README, which must print what its last comment says."""
+    [source] = code_blocks(manual.page("README.md"), "python")
+    (folder / "lunch.py").write_text(source)
+    await town.account("you@example.org")
+    await town.cluster.grant("you@example.org", "organiser")
+    async with running(town, "lunch.py", folder=folder) as process:
+        for address in ("you@example.org", "ada@example.org"):
+            await process.stdout.readuntil(b"code: ")
+            process.stdin.write(f"{await town.postbox.code(address)}\n".encode())
+        output, _ = await process.communicate()
+    assert output.decode() == source.rpartition("# ")[2], output.decode()
 
 
 async def vote_by_example(town, email, election, option, program=EXAMPLES / "vote.py"):
