@@ -14,7 +14,6 @@ from msgspec import UNSET
 
 from ballot.voting import nomination_tables as n
 from ballot.voting.contests.model import Detail, DraftCandidate, DraftContest, NominationTerms, Nominee
-from ballot.voting.definitions.draft import DraftChange, ElectionDraft, amended, decode_draft, encode_draft
 from ballot.voting.definitions.question import DefinitionError
 from ballot.voting.life_cycle import CANCELLED, DRAFT, TALLIED
 from ballot.voting.nominations import CallText, ContestLink
@@ -22,8 +21,13 @@ from ballot.voting.nominations import CallText, ContestLink
 if __name__ == "__main__":  # These are their places in 0.5.0.
     from ballot.voting.contests import checks
     from ballot.voting.contests.sources import BallotSources, StoredDraft
+    from ballot.voting.definitions.draft import DraftChange, ElectionDraft, amended, decode_draft, encode_draft
 else:
     from ballot.voting.candidacies.sources import BallotSources, StoredDraft
+    from ballot.voting.drafts.documents import decode_draft, encode_draft
+    from ballot.voting.drafts.draft import ElectionDraft
+    from ballot.voting.drafts.editing import amended
+    from ballot.voting.drafts.requests import DraftChange
     from ballot.voting.leader import checks
 
 HOST = bytes(16)
