@@ -33,6 +33,8 @@ async def end_adjourned_meeting(town, elections, holder, file):
     chair = organiser.chair(meeting)
     ids = await member_ids(town, meeting)
     stored = json.loads(file.read_text())
+    for directions in stored["directions"].values():
+        directions.pop("text", None)  # It only repeated the answers and `own_text`.
     today = {"directions": await directions_held(holder, meeting), "minutes": await chair.minutes()}
     assert without_new_fields(today, stored) == stored
     assert await refusal(arrive(holder, meeting)) == "MeetingAdjourned"

@@ -26,7 +26,7 @@ async def end_directed_meeting(town, elections, holder):
     ids = await member_ids(town, meeting)
     form = await asking(holder.api)("GET", f"/elections/{b64(meeting)}/proxy")
     assert (form["named_holder"]["member"]["name"], form["named_holder"]["agreed"]) == (HOLDER_NAME, True)
-    assert INSTRUCTIONS in [proxy["directions"]["text"] for proxy in form["proxies"]]
+    assert INSTRUCTIONS in [proxy["directions"]["own_text"] for proxy in form["proxies"]]
     assert (await organiser.election(elections["treasurer"]))["declared_at"]
 
     async def finish(vote, members):

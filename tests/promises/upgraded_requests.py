@@ -14,6 +14,7 @@ async def retry_keyed_requests(town, file):
     for request in requests:
         other = await send(town, request, request["other_body"])
         assert (other.status, other.json.get("refusal")) == (422, "IdempotencyKeyReused"), request["path"]
+        request["answer"].pop("assumed", None)  # The server does not guess a file's encoding.
         retry = await send(town, request, request["body"])
         answer = without_new_fields(retry.json, request["answer"])
         assert (retry.status, answer) == (request["status"], request["answer"]), request["path"]
