@@ -44,12 +44,13 @@ class SheetError(ValueError):
 
 
 class WhichEncoding(SheetError):
-    """The file is not UTF-8, and nobody has said what it is. `option` is the way to say so."""
+    """Somebody must say how the file is encoded. `cause` is what shows that, and `option` is the way to say it."""
 
-    def __init__(self, line: int, option: str = "--encoding NAME") -> None:
+    def __init__(self, line: int, cause: str, option: str = "--encoding NAME") -> None:
         examples = "windows-1252 (Western European), windows-1250 (Central European) or utf-16le"
         advice = f"save the file as UTF-8, or state its encoding with {option}, such as {examples}"
-        super().__init__(line, f"not UTF-8: {advice}")
+        super().__init__(line, f"{cause}: {advice}")
+        self.cause = cause
 
 
 class TooManyLines(SheetError):
@@ -82,14 +83,14 @@ def decode(data: bytes, charset: str = "") -> str:
     mark = next(filter(data.startswith, _MARKS), b"")
     encoding = _MARKS[mark] if mark else _known(charset)
     if not mark and not encoding.startswith("utf-16") and b"\0" in data:  # UTF-16 can pass for any other encoding.
-        raise WhichEncoding(0)
+        raise WhichEncoding(0, "this has zero bytes, like UTF-16 without its mark")
     try:
         return data.removeprefix(mark).decode(encoding)
     except UnicodeDecodeError as error:
         line = data.count(b"\n", 0, len(mark) + error.start) + 1
         if mark or charset:
             raise SheetError(line, f"not {encoding}, as the file is said to be") from error
-        raise WhichEncoding(line) from error
+        raise WhichEncoding(line, "not UTF-8") from error
 
 
 def _known(charset: str) -> str:

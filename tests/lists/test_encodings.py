@@ -29,7 +29,7 @@ def test_unicode_needs_no_answer_and_its_mark_goes_before_a_stated_encoding() ->
 
 @pytest.mark.parametrize("encoding", ["windows-1250", "utf-16le"])
 def test_the_api_names_its_option(encoding: str) -> None:
-    with pytest.raises(Refused, match=f"not UTF-8.* text/csv; charset=NAME.*{encoding}"):
+    with pytest.raises(Refused, match=f"text/csv; charset=NAME.*{encoding}"):
         names_in(TEXT.encode(encoding))
     assert names_in(TEXT.encode(encoding), encoding) == NAMES
 
