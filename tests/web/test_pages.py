@@ -78,10 +78,10 @@ async def test_a_result_says_who_won_by_every_method_and_how_and_is_saved_as_a_p
 SHOW_BALLOT = """async ([id, options]) => {
   const { render } = await import("/ui/vendor/lit-html.js");
   const { BALLOT_SCREENS } = await import("/vote/marking.mjs");
-  const { unmarked } = await import("/vote/answers.mjs");
+  const { emptyMarks } = await import("/vote/answers.mjs");
   await (await import("/ui/i18n.mjs")).speak("en", ["vote"]);
   const definition = { title: "Roof", questions: [{ text: "Mend it?", method: "motion", options, rules: {} }] };
-  const paper = { id, definition, asked: [0], marks: [unmarked()], errors: {}, shown: { voters: [{ alike: 1 }] } };
+  const paper = { id, definition, asked: [0], marks: [emptyMarks()], errors: {}, shown: { voters: [{ alike: 1 }] } };
   paper.shown.voters[0].exposure = "class";
   paper.withdrawnFrom = () => [];
   const ballot = document.createElement("div");

@@ -6,7 +6,7 @@ import { traitsOf } from "../lib/counting/traits.mjs";
 import { asWritten, choice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { answerOf, isAnswered, marksOf, written } from "../vote/answers.mjs";
+import { answerOf, isAnswered, marksOf, withWrittenName } from "../vote/answers.mjs";
 import { normalForm } from "../vote/protocol.mjs";
 import { questionView } from "../vote/question.mjs";
 import { adviceReasons, answerTotals, directionSentence, foldedAnswers } from "./answer-totals.mjs";
@@ -98,7 +98,7 @@ function contestBallot(holder, decision, name) {
   const marks = holder.marksFor(decision);
   /** @param {string} candidate */
   const onWrite = (candidate) => {
-    const withName = written(question, marks, candidate, normalForm);
+    const withName = withWrittenName(question, marks, candidate, normalForm);
     if (withName) holder.mark(decision, withName);
     else holder.errors[decision.key] = "vote.add.full";
     round.seat.page.update();

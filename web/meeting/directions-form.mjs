@@ -12,7 +12,7 @@ import { parts, t } from "../ui/i18n.mjs";
 import { keyed } from "../ui/keyed.mjs";
 import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { answerOf, isAnswered, isReadable, marksOf, unmarked, written } from "../vote/answers.mjs";
+import { answerOf, emptyMarks, hasValidPoints, isAnswered, marksOf, withWrittenName } from "../vote/answers.mjs";
 import { orderSeedOf } from "../vote/choices.mjs";
 import { loadForms, questionView } from "../vote/question.mjs";
 import { answerLine, choiceLabel } from "./answer-words.mjs";
@@ -115,7 +115,7 @@ export class DirectionsForm {
 
   /** Whether all that was typed as points is points. Otherwise the form must not be sent. */
   get isReadable() {
-    return [...this.#changes.values()].every(({ marks }) => !marks || isReadable(marks));
+    return [...this.#changes.values()].every(({ marks }) => !marks || hasValidPoints(marks));
   }
 
   get #text() {
@@ -242,16 +242,16 @@ export class DirectionsForm {
       if (next === marks)
         this.page.update(); // A search changes no answer.
       else if (!isAnswered(next)) this.#change({ item, answer: null });
-      else this.#change({ item, marks: next, answer: isReadable(next) ? contestAnswer(item, next) : null });
+      else this.#change({ item, marks: next, answer: hasValidPoints(next) ? contestAnswer(item, next) : null });
     };
     /** @param {string} name */
     const onWrite = (name) => {
-      const withName = written(question, marks, name, normalForm);
+      const withName = withWrittenName(question, marks, name, normalForm);
       if (!withName) this.#fullContest = id;
       onChange(withName ?? marks);
       return withName !== null;
     };
-    const pointsError = isReadable(marks) ? "" : t("vote.points.wrong");
+    const pointsError = hasValidPoints(marks) ? "" : t("vote.points.wrong");
     const error = this.#fullContest === id ? t("vote.add.full") : pointsError;
     const number = `${this.name}-${id}`;
     const seed = question.shuffle ? orderSeedOf(number) : "";
@@ -265,6 +265,6 @@ export class DirectionsForm {
       change?.item.wording === item.wording && `${change.item.ballot.candidates}` === `${item.ballot.candidates}`;
     if (isSameBallot && change.marks) return change.marks;
     const onBallot = applyingAnswer(item, answers);
-    return onBallot ? marksOf(item.ballot, onBallot) : unmarked();
+    return onBallot ? marksOf(item.ballot, onBallot) : emptyMarks();
   }
 }

@@ -5,7 +5,7 @@
 import { answersIn } from "../lib/answer-state.mjs";
 import { departures, fillIn, groupsOf, isDirected, planOf, proxyBallots } from "../lib/directed-ballots.mjs";
 import { api } from "../ui/api.mjs";
-import { answerOf, isAnswered, isReadable, marksOf, unmarked, withoutCandidates } from "../vote/answers.mjs";
+import { answerOf, emptyMarks, hasValidPoints, isAnswered, marksOf, withoutCandidates } from "../vote/answers.mjs";
 import { loadChoices, removeChoices, saveChoices } from "../vote/choices.mjs";
 import { newestCorrection } from "../vote/paper.mjs";
 import { normalForm } from "../vote/protocol.mjs";
@@ -159,7 +159,7 @@ export class Holder {
 
   /** Returns what the holder has marked, without candidates who have withdrawn. @param {Decision} decision @returns {Marks} */
   marksFor({ key, question }) {
-    const marks = this.#marks.get(key) ?? loadChoices(this.#choiceName(key), api.user?.id ?? "")?.[0] ?? unmarked();
+    const marks = this.#marks.get(key) ?? loadChoices(this.#choiceName(key), api.user?.id ?? "")?.[0] ?? emptyMarks();
     const withdrawn = this.withdrawn[question] ?? [];
     return withoutCandidates(this.round.definition.questions[question], marks, withdrawn, normalForm) ?? marks;
   }
@@ -186,7 +186,7 @@ export class Holder {
     for (const decision of due) {
       const marks = this.marksFor(decision);
       if (!isAnswered(marks)) this.errors[decision.key] = "vote.unanswered";
-      else if (!isReadable(marks)) this.errors[decision.key] = "vote.points.wrong";
+      else if (!hasValidPoints(marks)) this.errors[decision.key] = "vote.points.wrong";
       else
         for (const { key } of decision.groups)
           decisions[key] = answerOf(questions[decision.question], marks, normalForm);
@@ -209,7 +209,7 @@ export class Holder {
     const { definition } = this.round;
     const [ballot] = this.ballotsOf([slip]).filter(isDirected);
     const answers = ballot && fillIn(definition, ballot, decisions);
-    if (!answers || answers.includes(null)) return null;
+    if (!answers?.every((answer) => answer !== null)) return null;
     return answers.map((answer, number) => marksOf(definition.questions[number], answer));
   }
 

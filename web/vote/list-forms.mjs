@@ -6,7 +6,7 @@ import { listNumbers, listsOf, membersOf, perCandidate } from "../lib/counting/l
 import { asWritten, choice } from "../ui/components.mjs";
 import { locale, parts, plainDigits, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { formOf, givesSeveral, unmarked } from "./answers.mjs";
+import { emptyMarks, formOf, givesSeveral } from "./answers.mjs";
 import { matchesOn, searchField, searchWords } from "./list-search.mjs";
 import { about, hint, named, nobody } from "./question.mjs";
 
@@ -76,7 +76,7 @@ const singleChoice = ({ number, marks, onChange }, mark, label, details) =>
     label,
     about: details,
     checked: marks.chosen.includes(mark),
-    onChange: () => onChange({ ...unmarked(), chosen: [mark] }),
+    onChange: () => onChange({ ...emptyMarks(), chosen: [mark] }),
   });
 
 /** @param {Asked} asked @param {number} person */
@@ -135,7 +135,7 @@ function stepper({ question, number, marks, onChange }, person) {
   /** Gives as many of these votes as the rules allow, and returns that number. @param {number} wanted */
   const give = (wanted) => {
     const allowed = Math.max(0, Math.min(wanted, most));
-    if (allowed !== votes) onChange({ ...unmarked(), chosen: [...others, ...Array(allowed).fill(person)] });
+    if (allowed !== votes) onChange({ ...emptyMarks(), chosen: [...others, ...Array(allowed).fill(person)] });
     return allowed;
   };
   /** @param {{target: HTMLInputElement}} event */

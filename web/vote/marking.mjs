@@ -188,7 +188,8 @@ function votesGiven(question, marks) {
       ${answers.givesSeveral(question) ? number : nothing}</li>`;
   };
   const count = question.maxChoices - marks.chosen.length;
-  return html`<ul class="chosen votes">${answers.tallied(answers.answerOf(question, marks)).map(line)}</ul>
+  const answer = answers.answerOf(question, marks, String);
+  return html`<ul class="chosen votes">${answers.votesByMark(answer).map(line)}</ul>
     ${count ? notice({ kind: "warn", text: t("vote.unused", { count }) }) : nothing}`;
 }
 

@@ -103,7 +103,7 @@ export class Paper {
     this.definition = definition;
     this.asked = [...questions.keys()].filter((number) => this.kit.isFor(questions[number], group));
     if (questions.some(({ shuffle }) => shuffle)) this.orderSeed = orderSeedOf(this.name);
-    if (!this.marks.length) this.marks = loadChoices(this.name, this.marker) ?? questions.map(this.kit.unmarked);
+    if (!this.marks.length) this.marks = loadChoices(this.name, this.marker) ?? questions.map(this.kit.emptyMarks);
   }
 
   mark(number, marks) {
@@ -216,7 +216,8 @@ export class Paper {
 
   /** Takes a name written in; false where there is no room for it. */
   write(number, name) {
-    const marks = this.kit.written(this.definition.questions[number], this.marks[number], name, this.kit.normalForm);
+    const { withWrittenName, normalForm } = this.kit;
+    const marks = withWrittenName(this.definition.questions[number], this.marks[number], name, normalForm);
     if (marks) this.mark(number, marks);
     else this.errors[number] = t("vote.add.full");
     this.page.update();
@@ -245,7 +246,7 @@ export class Paper {
 
   #wrongWith(marks) {
     if (!this.kit.isAnswered(marks)) return t("vote.unanswered");
-    return this.kit.isReadable(marks) ? "" : t("vote.points.wrong");
+    return this.kit.hasValidPoints(marks) ? "" : t("vote.points.wrong");
   }
 
   /** What is marked, as the ballot will have it. */

@@ -14,7 +14,7 @@ export { readDefinition } from "../lib/definitions/definition.mjs";
 export { normalForm } from "../lib/definitions/names.mjs";
 export { loadVoting } from "../lib/scheme/voter.mjs";
 export { pickFile, saveFile } from "../ui/files.mjs";
-export { answerOf, isAnswered, isReadable, unmarked, withoutCandidates, written } from "./answers.mjs";
+export { answerOf, emptyMarks, hasValidPoints, isAnswered, withoutCandidates, withWrittenName } from "./answers.mjs";
 export { PrivateLink, waysOut } from "./devices.mjs";
 export { loadForms } from "./question.mjs";
 export { lostReceiptOffer } from "./restored.mjs";

@@ -82,8 +82,8 @@ function foldedRules({ question, inMeeting }) {
 
 function instruction(question, shown) {
   const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);
-  const most = Math.min(answers.most(question), shown.length + (question.writeIns ?? 0));
-  return t(`vote.rule.${form}`, { count: most, best: answers.mostPoints(question) });
+  const most = Math.min(answers.maxMarksOf(question), shown.length + (question.writeIns ?? 0));
+  return t(`vote.rule.${form}`, { count: most, best: answers.maxPointsOf(question) });
 }
 
 const MOST_SHOWN = 21;
@@ -99,7 +99,7 @@ function one(asked) {
       label: named(question, mark),
       about: about(question, mark),
       checked: marks.chosen.includes(mark),
-      onChange: () => onChange({ ...answers.unmarked(), chosen: [mark] }),
+      onChange: () => onChange({ ...answers.emptyMarks(), chosen: [mark] }),
     });
   const offersAbstention = traitsOf(question.method).isMotion && question.options.length > 2;
   return html`${marksOf(asked).map(line)} ${offersAbstention ? nothing : nobody(asked, "radio")} ${writeIn(asked)}`;
@@ -108,7 +108,7 @@ function one(asked) {
 /** Several of the options, none before another. */
 function some(asked) {
   const { question, number, marks, onChange } = asked;
-  const isFull = marks.chosen.length >= answers.most(question);
+  const isFull = marks.chosen.length >= answers.maxMarksOf(question);
   const line = (mark) => {
     const checked = marks.chosen.includes(mark);
     return choice({
@@ -117,10 +117,10 @@ function some(asked) {
       label: named(question, mark),
       about: about(question, mark),
       ...{ type: "checkbox", checked, disabled: isFull && !checked },
-      onChange: () => onChange(answers.toggled(question, marks, mark)),
+      onChange: () => onChange(answers.withToggledMark(question, marks, mark)),
     });
   };
-  const full = isFull && answers.most(question) < question.options.length;
+  const full = isFull && answers.maxMarksOf(question) < question.options.length;
   return html`${marksOf(asked).map(line)} ${nobody(asked, "checkbox")}
     <p class="hint" role="status">${full ? t("vote.full", { count: marks.chosen.length }) : ""}</p> ${writeIn(asked)}`;
 }
@@ -132,14 +132,14 @@ function some(asked) {
 function ranking(asked) {
   const { question, marks, onChange } = asked;
   const ranks = answers.ranksOf(marks);
-  const isFull = marks.chosen.length >= answers.most(question);
+  const isFull = marks.chosen.length >= answers.maxMarksOf(question);
   const line = (mark) => {
     const place = marks.chosen.indexOf(mark);
     const name = answers.nameOf(question, mark);
     const said = place < 0 ? name : t("vote.ranked", { name, rank: ranks[place], count: marks.chosen.length });
     return html`
       <button type="button" class="choice rank" aria-pressed=${place >= 0} aria-label=${said}
-        aria-disabled=${isFull && place < 0} @click=${() => onChange(answers.toggled(question, marks, mark))}>
+        aria-disabled=${isFull && place < 0} @click=${() => onChange(answers.withToggledMark(question, marks, mark))}>
         <span class="place" aria-hidden="true" translate="no">${place < 0 ? "" : ranks[place]}</span>
         <span>${named(question, mark)}</span>
       </button>
@@ -156,7 +156,7 @@ function order(asked) {
   const ranks = answers.ranksOf(marks);
   const last = marks.chosen.length - 1;
   const move = (place, by, name) => () => {
-    onChange(answers.moved(marks, place, by));
+    onChange(answers.withMovedMark(marks, place, by));
     focusOn(`${name}-${number}-${place + by}`);
   };
   const tool = (name, sign, place, isOff, act) => html`
@@ -171,7 +171,7 @@ function order(asked) {
       <span class="moves">
         ${tool("up", "↑", place, place === 0, move(place, -1, "up"))}
         ${tool("down", "↓", place, place === last, move(place, 1, "down"))}
-        ${tool("remove", "✕", place, false, () => onChange(answers.removed(marks, place)))}
+        ${tool("remove", "✕", place, false, () => onChange(answers.withoutPlace(marks, place)))}
       </span>
     </li>
   `;
@@ -180,7 +180,7 @@ function order(asked) {
 
 function level({ question, marks, onChange }, place) {
   if (answers.formOf(question) !== "levels" || place === 0) return nothing;
-  const change = ({ target }) => onChange(answers.levelled(marks, place, target.checked));
+  const change = ({ target }) => onChange(answers.withLevel(marks, place, target.checked));
   return html`<label class="level"><input type="checkbox" .checked=${marks.level[place] ?? false} @change=${change} />
     <span>${parts("vote.level", { name: asWritten(answers.nameOf(question, marks.chosen[place - 1])) })}</span></label>`;
 }
@@ -189,12 +189,12 @@ function level({ question, marks, onChange }, place) {
 function grading(asked) {
   const { question, number, marks, onChange } = asked;
   const isGraded = answers.formOf(question) === "grades";
-  const highest = answers.mostPoints(question);
+  const highest = answers.maxPointsOf(question);
   const scale = isGraded ? question.grades : Array.from({ length: highest + 1 }, (_, points) => String(points));
   const give = (option, value) => onChange({ ...marks, nobody: false, given: { ...marks.given, [option]: value } });
   const typed = (option) => html`<input class="input" inputmode="numeric" autocomplete="off"
     aria-label=${question.options[option]} .value=${String(marks.given[option] ?? "")}
-    @input=${({ target }) => onChange(answers.typed(marks, option, plainDigits(target.value), highest))} />`;
+    @input=${({ target }) => onChange(answers.withTypedPoints(marks, option, plainDigits(target.value), highest))} />`;
   const mark = (option, label, value) => html`
     <label class="mark"><input type="radio" name="q${number}-${option}" .checked=${marks.given[option] === value}
       @change=${() => give(option, value)} /><span>${asWritten(label)}</span></label>
@@ -217,7 +217,7 @@ export function nobody({ question, number, marks, onChange }, type) {
       label: t(traitsOf(question.method).isMotion ? "vote.abstain" : "vote.nobody"),
       checked: marks.nobody,
     },
-    onChange: (checked) => onChange({ ...answers.unmarked(), nobody: checked }),
+    onChange: (checked) => onChange({ ...answers.emptyMarks(), nobody: checked }),
   });
 }
 

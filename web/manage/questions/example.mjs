@@ -3,12 +3,12 @@
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { normalForm } from "../../lib/definitions/names.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { isAnswered, unmarked, written } from "../../vote/answers.mjs";
+import { emptyMarks, isAnswered, withWrittenName } from "../../vote/answers.mjs";
 import { hasForm, loadForms, questionView } from "../../vote/question.mjs";
 import { onlyFor } from "./groups.mjs";
 
 export class Example {
-  #marks = unmarked();
+  #marks = emptyMarks();
   /** Of what the marks were made for: they fit no other question. */
   #shape = "";
 
@@ -31,13 +31,13 @@ export class Example {
     const { per_candidate: cap, list_votes: takesListVotes, lists } = question.rules ?? {};
     const limits = [question.maxChoices, question.options.length, cap, takesListVotes, lists?.length];
     const shape = JSON.stringify([question.method, ...limits]);
-    if (shape !== this.#shape) [this.#shape, this.#marks] = [shape, unmarked()];
+    if (shape !== this.#shape) [this.#shape, this.#marks] = [shape, emptyMarks()];
     const onChange = (marks) => {
       this.#marks = marks;
       this.desk.page.update();
     };
     const onWrite = (name) => {
-      const marks = written(question, this.#marks, name, normalForm);
+      const marks = withWrittenName(question, this.#marks, name, normalForm);
       if (marks) onChange(marks);
       return Boolean(marks);
     };
