@@ -16,8 +16,6 @@ import {
 } from "./limits.mjs";
 import { LIST_FORMS } from "./list-rules.mjs";
 
-export { readShare } from "./conditions.mjs";
-
 export const OVERVOTED = -2;
 export const STARS = 5;
 const MOST_COMPARED = 100;

@@ -21,8 +21,6 @@ import { traitsOf } from "./traits.mjs";
 import { decide } from "./verdict.mjs";
 import { countWithout } from "./withdrawal.mjs";
 
-export { MOST_POINTS } from "./method.mjs";
-
 export const METHODS = {
   plurality,
   approval,

@@ -2,20 +2,7 @@
 
 import { NO_NUMBER } from "./limits.mjs";
 
-export {
-  allOptionsFlaw,
-  areMarks,
-  areNumbers,
-  lines,
-  longestMarks,
-  longestNumbers,
-  MOST_POINTS,
-  maxChoicesFlaw,
-  NO_NUMBER,
-  rulesFlaw,
-  seatsRule,
-  widest,
-} from "./limits.mjs";
+export { NO_NUMBER };
 
 export const seatsOf = (question) => question.rules.seats ?? 1;
 

@@ -6,8 +6,6 @@ import { favoured, sum, swayed } from "./method.mjs";
 import { exactly, percent } from "./percent.mjs";
 import { traitsOf } from "./traits.mjs";
 
-export { percent };
-
 /** One for each question of a count document, with what rests on the committee's word. */
 export const outcomesOf = (questions, tally) =>
   questions.map((question, at) => {
