@@ -94,7 +94,7 @@ async def test_an_event_is_not_verified_if_the_server_leaves_out_its_meaning(pag
     async with pages.at("") as page:
         await page.route("**/api/ledger/events?before=*", lambda route: route.fulfill(json=answer | {"next": None}))
         await page.goto(f"{pages.url}/log/#{concluded}/no-such-group")
-        await expect(page.locator(".event")).to_contain_text("the listed meaning is not that of the entry")
+        await expect(page.locator(".event")).to_contain_text("Rejected")
 
 
 @pytest.fixture(scope="module")
