@@ -15,7 +15,6 @@ from .roles import assign
 from .rows import Row, Worksheet
 from .sheet import MOST_TITLES
 from .table import TableReader
-from .upload import RefusedLine as RefusedLine
 from .upload import Upload as Upload
 
 MOST_WEIGHTS = MAX_WEIGHT_CLASSES

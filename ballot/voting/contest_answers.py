@@ -160,7 +160,7 @@ def _in_words(answer: ContestAnswer) -> str:
 
 
 def without_summary(text: str, lines: Iterable[str]) -> str:
-    """Takes out the lines that an older program has sent back. One that the member has edited stays, as her own words.
+    """Takes out the lines of a summary that were sent back. One that the member has edited stays, as her own words.
 
     >>> without_summary("[Board → Bo] Thank you!", ["[Board → Bo]"])
     'Thank you!'

@@ -161,5 +161,5 @@ def _check_registrars(definition: BlindDefinition) -> None:
 
 
 def is_numbered(registrars: Sequence[Registrar], decimals: int) -> bool:
-    """Programs of earlier versions number no credential. They know no groups or decimals, nor so many weights."""
+    """Tells whether a credential has the number of its registrar. Without it, a check tries each of the few keys."""
     return decimals > 0 or len(registrars) > MOST_TRIED or any(one.group for one in registrars)
