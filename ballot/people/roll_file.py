@@ -63,7 +63,11 @@ _COLUMNS = {
     "eligible": "The column that says who may vote, or `none`.",
 }
 
-encoding_option = click.option("--encoding", default="", help="FILE's encoding if it is not UTF-8, like windows-1252.")
+encoding_option = click.option(
+    "--encoding",
+    default="",
+    help="FILE's encoding if it is not UTF-8: windows-1252 in Western Europe, windows-1250 in Central Europe.",
+)
 list_options = with_options(
     *(
         click.option(f"--{role.replace('_', '-')}-column", default="", metavar="COLUMN", help=words)

@@ -9,6 +9,7 @@ from ballot.lists.sheet import SheetError
 from tests.support import node
 from tests.support.checked_lists import check, check_all
 from tests.support.lists import A, B, command
+from tests.support.page_modules import run_in_page
 
 NAMES = ["Łukasz Wałęsa", "Józef Król"]
 TEXT = f"Name;E-Mail\r\n{NAMES[0]};{A}\r\n{NAMES[1]};{B}\r\n"
@@ -62,6 +63,51 @@ def test_encodings_have_the_same_sample_only_if_they_read_the_whole_file_alike()
           console.log(JSON.stringify(Object.fromEntries(pairs)));
         }}
     """)
-    assert polish["Łukasz Wałęsa, Józef Król"] == ["windows-1250"]
+    assert polish["Łukasz Wałęsa, Józef Król"] == ["windows-1250", "iso-8859-2"]
     assert german["Gül Müller"][:2] == ["windows-1252", "windows-1250"]
     assert turkish["Şen"] == ["windows-1254"]
+
+
+def spellings_of(file: bytes) -> list[dict]:
+    [spellings] = node.evaluate(f"""
+        import {{ spellingsOf }} from "./web/lists/encodings.mjs";
+        console.log(JSON.stringify(spellingsOf(Uint8Array.from({list(file)}))));
+    """)
+    return spellings
+
+
+def test_a_spelling_with_control_characters_is_not_offered() -> None:
+    samples = [spelling["sample"] for spelling in spellings_of("Śliwa".encode("cp1250"))]
+    assert "Śliwa" in samples and all(sample.isprintable() for sample in samples)
+
+
+def test_the_sample_tells_the_two_central_european_encodings_apart() -> None:
+    spellings = spellings_of("Wąsik;Żółć".encode("iso-8859-2"))
+    assert [spelling["encodings"] for spelling in spellings if "Wąsik" in spelling["sample"]] == [["iso-8859-2"]]
+
+
+def after_another_spelling(text: str, choices: str) -> dict:
+    """Opens a file in the wrong encoding, makes these choices in JavaScript, and picks the right encoding."""
+    [outcome] = run_in_page(f"""const {{ UnsentList }} = await import("./web/manage/roll/unsent-list.mjs");
+        const list = new UnsentList({{ election: {{ id: "new" }}, page: {{ update() {{}} }} }});
+        await list.open(new File([Uint8Array.from({list(text.encode("cp1250"))})], "list.csv"));
+        list.chooseEncoding("windows-1252");
+        {choices}
+        list.chooseEncoding("windows-1250");
+        await list.checked();
+        answer({{ voters: list.voters, isSettled: list.result.isSettled }});""")
+    return outcome
+
+
+def test_another_spelling_keeps_the_columns_and_the_rows_that_were_left_out() -> None:
+    text = f"Name;E-Mail;Głos\n{NAMES[0]};{A};bas\n{NAMES[1]};{B};tenor\n"
+    outcome = after_another_spelling(
+        text, 'list.chooseUses([[3, "group"]]); list.tick(list.result.outcomes[1], false);'
+    )
+    assert [(voter["name"], voter["group"]) for voter in outcome["voters"]] == [(NAMES[0], "bas")]
+
+
+def test_another_spelling_asks_again_about_values_that_now_read_differently() -> None:
+    text = f"Name;E-Mail;Fee\n{NAMES[0]};{A};opłacona\n{NAMES[1]};{B};brak\n"
+    choices = 'list.chooseUses([[3, "eligible"]]); list.chooseValues({ brak: true });'
+    assert after_another_spelling(text, choices) == {"voters": [], "isSettled": False}

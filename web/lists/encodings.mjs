@@ -7,9 +7,12 @@
  * @property {string[]} encodings All of them give the same text for the whole file.
  */
 
+const WINDOWS_PAGES = [1252, 1250, 1251, 1253, 1254, 1255, 1256, 1257];
 /** Each has one byte for a letter, and they differ only from byte 128 on. */
-const ENCODINGS = [1252, 1250, 1251, 1253, 1254, 1255, 1256, 1257].map((page) => `windows-${page}`).concat("macintosh");
+const ENCODINGS = [...WINDOWS_PAGES.map((page) => `windows-${page}`), "iso-8859-2", "macintosh"];
 const SPECIAL_BYTES = Array.from({ length: 128 }, (_, place) => 128 + place);
+/** What a decoder gives for a byte that its encoding does not use. */
+const NO_LETTER = /[\u0080-\u009f\ufffd]/;
 const CELL_ENDS = new Set(new TextEncoder().encode(',;|"<>\t\r\n'));
 /** A long cell is cut this many bytes before and after its special letter. */
 const MAX_CONTEXT = 20;
@@ -26,7 +29,7 @@ function cellAt(bytes, place) {
 }
 
 /** Tells whether an encoding has a character for each byte. @param {string} encoding @param {Uint8Array[]} cells */
-const canRead = (encoding, cells) => !sampleOf(cells, encoding).includes("\ufffd");
+const canRead = (encoding, cells) => !NO_LETTER.test(sampleOf(cells, encoding));
 
 /** @param {Uint8Array[]} cells @param {string} encoding */
 const sampleOf = (cells, encoding) => cells.map((cell) => new TextDecoder(encoding).decode(cell)).join(", ");

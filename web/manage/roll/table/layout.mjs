@@ -63,7 +63,7 @@ function spellingChoices(list, bytes) {
       label: asWritten(sample),
       about: encodings.map((encoding) => t(`voters.encoding.${encoding}`)).join(", "),
       checked: encodings.includes(list.kept.choices.encoding ?? ""),
-      onChange: () => list.chooseLayout({ encoding: encodings[0] }),
+      onChange: () => list.chooseEncoding(encodings[0]),
     }),
   );
   return html`<fieldset class="spellings">
