@@ -34,7 +34,7 @@ def tables(monkeypatch, check):
 @pytest.mark.parametrize("batch", [ENTRIES, ENTRIES[1:]], ids=["from the genesis", "from a skipped entry"])
 async def test_only_ballots_that_the_node_accepted_are_spared_their_signature_checks(tables, check, batch):
     await tables.apply(batch, [])
-    assert [call.args[0].index for call in check.proposed.call_args_list] == [3, 4]
+    assert [call.args[0].index for call in check.trust_entry.call_args_list] == [3, 4]
 
 
 async def test_the_parts_that_the_node_should_have_and_lacks_are_lost(tables):
