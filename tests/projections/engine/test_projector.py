@@ -23,6 +23,7 @@ from ballot.voting.definitions.definition import decode_definition, election_id,
 from ballot.voting.definitions.meeting import Census, Guest, InMeeting
 from ballot.voting.election.book import happens
 from ballot.voting.election.idempotency import with_fingerprint
+from ballot.voting.election.merging import MergedUnasked
 from ballot.voting.election.replacements import Replaced
 from ballot.voting.events import UserRegistered
 from ballot.voting.orders import ORDER_BYTES
@@ -123,6 +124,8 @@ def rare_events() -> Ledger:
     made.record(happens(e.VotersAdded.of(b"flat", other.election, [flat]), e.PrivateAddresses([flat.private])))
     taken_off, _ = Replaced(flat.voter, b"g" * 16).keys(bytes(16))
     made.record(happens(e.VoterChanged(command=taken_off, election=other.election, voter=flat.voter, weight=5, step=0)))
+    merged = e.VoterChanged(election=other.election, voter=flat.voter, weight=5, step=0)
+    made.record(happens(merged, MergedUnasked(unasked=True)))
     keys = [(flat.voter, b"K" * 32)]
     made.record(happens(e.CodesGiven(election=other.election, eid=b"", keys=keys, replaced=1, meeting_key=b"m" * 32)))
     made.record(happens(e.RollListed(election=other.election, first=0, leaves=[b"leaf"], peaks=bytes(32))))
