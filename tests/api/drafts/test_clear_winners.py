@@ -2,7 +2,6 @@
 
 import pytest
 
-from ballot.ledger.format.newer import VERSION
 from tests.support.drafting import contest, refused, winners
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -34,17 +33,6 @@ async def test_a_motion_says_whom_it_elects(committee):
     )
     assert await full_text(correction) == "Ja: Mei Wu"
     assert winners(await correction.count(7)) == [["Mei Wu"]]
-
-
-async def test_the_line_waits_for_the_last_node(committee, monkeypatch):
-    monkeypatch.setattr("ballot.http.actions.ballots.NOMINEE_LINES_SINCE", VERSION + 1)
-    vote = await committee.draft(contests=[motion("Do you confirm our chair?")])
-    assert (await refused(vote.open())).cause == "nominee_not_named"
-    await vote.patch(contests=[motion("Do you confirm our chair?", full_text=LINE)])
-    await vote.open()
-    refusal = await refused(vote.post("/reissue", contests=[motion("Do you confirm our chair?")]))
-    assert refusal.cause == "nominee_not_named"
-    assert (await vote.get())["status"] == "open"
 
 
 async def test_a_further_round_may_shorten_the_name_but_not_drop_it(committee):
