@@ -48,7 +48,8 @@ function bestMatch(question, contests) {
   const ofSameKind = contests.filter((contest) => traitsOf(contest.question.method).isMotion === isMotion);
   const withSameText = ofSameKind.filter((contest) => contest.question.text === question.text);
   const withSharedCandidate = ofSameKind.filter((contest) => shareACandidate(contest.question, question));
-  if (withSameText.length) return withSameText.find((one) => withSharedCandidate.includes(one)) ?? withSameText[0];
+  if (withSameText.length)
+    return withSameText.find((contest) => withSharedCandidate.includes(contest)) ?? withSameText[0];
   return withSharedCandidate.length === 1 ? withSharedCandidate[0] : undefined;
 }
 
