@@ -53,7 +53,7 @@ async def corrected(
 
 
 async def corrected_anonymously(log: Log, election: TrustedElection) -> TrustedElection:
-    """As `corrected`, without a login. A server for members then shows only changes of dates. Also raises Refused."""
+    """As `corrected`, without a login. Unless it is published, only changes of dates are shown. Also raises Refused."""
     path = f"/api/elections/{b64(election.id)}"
     try:
         shown = (await log.public.get(f"{path}/status")).json()

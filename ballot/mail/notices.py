@@ -62,6 +62,7 @@ class Occasion(NamedTuple):
     ends_proxies: bool = False  # It replaces an election that allowed them.
     is_cancelled_by_restore: bool = False
     steps: Sequence[str] = ()  # What its committee must do after a restore.
+    is_public: bool = False
 
     def values(self, kind: Kind, language: Language) -> dict[str, str]:
         """What the election gives to a letter of this kind."""
@@ -127,7 +128,7 @@ class Occasion(NamedTuple):
     def has_personal_link(self, kind: Kind) -> bool:
         """A result that needs no sign-in has the plain link, so that people can pass it on."""
         is_for_voters = PAGES.get(kind, "vote") in ("vote", "meeting", "nominate")
-        needs_sign_in = is_for_voters or (PAGES.get(kind) == "e" and self.draft.audience == "signed-in")
+        needs_sign_in = is_for_voters or (PAGES.get(kind) == "e" and not self.is_public)
         return bool(self.draft.personal_links) and needs_sign_in
 
     def letter(self, kind: Kind, language: Language | None = None, to: Addressee = ANYBODY, /, **more: str) -> Letter:

@@ -48,8 +48,8 @@ class ElectionFile(DraftBody, frozen=True, forbid_unknown_fields=True, kw_only=T
 
     @property
     def changes(self) -> dict[str, Any]:
-        """The same for a draft that exists. What `codes make` and `proxies allow` gave it is not taken away."""
-        nothing = ("way", "mail"), ("organiser_key", ""), ("proxies", 0)
+        """The same for a draft that exists. What `codes make`, `proxies allow` and `publish` gave it stays."""
+        nothing = ("way", "mail"), ("organiser_key", ""), ("proxies", 0), ("audience", "signed-in")
         return {name: value for name, value in self.draft.items() if (name, value) not in nothing and name != "call"}
 
 
@@ -121,7 +121,6 @@ EXAMPLE = """{
   "title": "Board of the rowing club 2027",
   "organised_by": "Rowing club Blue Heron",
   "contact": "sue@example.org",
-  "audience": "everyone",
   "closes_at": "2027-06-18T18:00:00+02:00",
   "questions": [
     {"text": "Who shall chair the club?", "method": "irv", "options": ["Ada", "Grace", "Katherine"], "max_choices": 3}

@@ -728,6 +728,12 @@ class ReminderPlan(TableRow, frozen=True):
     times_us: str = ""  # In decimal, with spaces between them.
 
 
+@table("audiences")
+class FamilyAudience(TableRow, frozen=True):
+    election: bytes  # The family's root.
+    audience: str = "signed-in"
+
+
 @table("remarks")
 class WrittenRemarks(TableRow, frozen=True):
     election: bytes

@@ -188,6 +188,7 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
     occasion = occasion._replace(
         why=tidy_text(body.reason, "the reason"),
         ends_proxies=ends_proxies,
+        is_public=row.is_public,
         is_cancelled_by_restore=kind == "cancellation" and row.after_restore in ("cancelled", "paused"),
     )
     if kind in CALL_KINDS:

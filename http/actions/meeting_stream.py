@@ -33,7 +33,7 @@ from ...voting.counting.outcome import QuestionOutcome
 from ...voting.counting.result_types import BallotTotals
 from ...voting.definitions.moment import to_time
 from ...voting.drafts.calling import QuorumBy
-from ...voting.drafts.draft import Audience, ElectionDraft
+from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.interruptions import AfterRestore
 from ...voting.further_rounds.standing import RoundSummary
 from ...voting.meetings.presence import Presence
@@ -251,7 +251,6 @@ class Watch:
         self._failure: Exception | None = None
         self._opening: OpeningEvent | None = None
         self._debated: MeetingRow | None = None  # As it was when the debate was read.
-        self.audience: Audience = "signed-in"
         self.has_begun = False
         self.listeners, self.is_over = 0, False
 
@@ -299,7 +298,7 @@ class Watch:
         states["agenda"] = AgendaEvent(meeting.agenda_at, self._items, settings)
         if meeting.vote and (self._opening is None or self._opening.id != meeting.vote):
             self._opening = await self._opened(meeting.vote)
-        self.audience, self._allows_proxies = draft.audience, bool(draft.proxies)
+        self._allows_proxies = bool(draft.proxies)
         self.has_begun = meeting.state != "planned"
         self._tell(states if self._opening is None else {"opening": self._opening, **states})
 

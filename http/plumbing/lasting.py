@@ -7,7 +7,7 @@ meeting never asks again. The routes of the second step itself have stricter rul
 LASTING_CHANGES = frozenset(
     (
         *("grantRole", "grantRoleByAddress", "withdrawRole"),
-        *("createApiKey", "changePassword"),
+        *("createApiKey", "changePassword", "changeAudience"),
         *("handOver", "handEverythingOver"),
         *("appoint", "appointTeller", "inviteTrustee", "enrolTrustee", "enrolMixTrustee"),
         *("eraseSelf", "eraseUser", "eraseVoters"),

@@ -3,8 +3,9 @@
 from falcon.asgi import Request, Response
 from msgspec import UNSET
 
-from ...voting.drafts.requests import DraftBody
+from ...voting.drafts.requests import DraftBody, DraftChange
 from ..actions.copying import CopyBody, copy_election, election_file
+from ..actions.publishing import follow_requested_audience
 from ..actions.reissuing import CorrectionDraft, ReissueBody, correction_draft, reissue_election
 from ..actions.rounds import SecondRoundBody, draft_second_round
 from ..plumbing.describe import ELECTION, route
@@ -28,14 +29,13 @@ class Copies(Routes):
         """Make a new draft like this election.
 
         Possible in every state. Dates that have passed and candidates who withdrew are left out. The trustees are
-        invited again, because a key serves one election.
+        invited again, because a key serves one election. The copy is not published.
 
         It keeps every contest with its seats and rules, but not the nominees, those who were elected without a vote, or
         a party list that has nobody left. The call for nominations is copied without its dates.
         """
         copy = await copy_election(self._services, req, user, election, body)
-        known_ids = await known_contests(self._services, election, user, body)
-        return await draft_view(self._services, copy, user, body, known_ids)
+        return await self._finish(req, user, election, copy, body)
 
     @route(f"GET {ELECTION}/file", "organiser", "BadDefinition")
     async def election_file(self, user: bytes, election: bytes) -> DraftBody:
@@ -76,8 +76,7 @@ class Copies(Routes):
         of two whom the first round told apart.
         """
         second = await draft_second_round(self._services, req, user, election, body)
-        known_ids = await known_contests(self._services, election, user, body)
-        return await draft_view(self._services, second, user, body, known_ids)
+        return await self._finish(req, user, election, second, body)
 
     @route(f"GET {ELECTION}/reissue", "organiser", "CannotReissue InAMeeting TooLate BadDefinition")
     async def correction_draft(self, user: bytes, election: bytes) -> CorrectionDraft:
@@ -120,5 +119,12 @@ class Copies(Routes):
         its own and none of them has left. A meeting's `annul` and `repeat` choose the candidates in the same way.
         """
         replacement = await reissue_election(self._services, req, resp, user, election, body, order_in(order))
-        known_ids = await known_contests(self._services, election, user, body)
-        return await draft_view(self._services, replacement, user, body, known_ids)
+        return await self._finish(req, user, election, replacement, body)
+
+    async def _finish(
+        self, req: Request, user: bytes, original: bytes, draft: bytes, body: DraftChange
+    ) -> ElectionView:
+        """Applies the audience that the request names, and returns the new election."""
+        await follow_requested_audience(self._services, req, user, draft, body.audience)
+        known_ids = await known_contests(self._services, original, user, body)
+        return await draft_view(self._services, draft, user, body, known_ids)

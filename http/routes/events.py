@@ -1,4 +1,4 @@
-"""/api/elections/{id}/status and /events: what a page shows before anybody signs in, and while it waits."""
+"""/api/elections/{id}/status and /events: how far an election is, for a page that waits."""
 
 from falcon.asgi import Request, Response
 
@@ -17,19 +17,16 @@ from ..views.outsiders import ElectionSignIn, election_sign_in
 
 
 class ElectionEvents(Routes):
-    @route(f"GET {ELECTION}/status", "guest", etag=True)
+    @route(f"GET {ELECTION}/status", "guest", etag=True, by_trustee_link=True)
     async def election_status(self, user: bytes, election: bytes) -> StatusView:
-        """Whether an election is open and when, how voters sign in, and whom they can ask.
-
-        No token is needed, because this is in the public log: a page can say so before anybody signs in.
-        """
+        """Whether an election is open and when, how voters sign in, and whom they can ask."""
         return await status_view(self._services, user, election)
 
     @route(f"GET {ELECTION}/sign-in", "anyone", etag=True)
     async def election_sign_in(self, election: bytes) -> ElectionSignIn:
         """Whether an election is open, and how voters sign in.
 
-        A server for members refuses the status to outsiders, and tells them only this.
+        This is all that an election tells those who may not read it.
         """
         return election_sign_in(await status_view(self._services, b"", election))
 
@@ -38,6 +35,7 @@ class ElectionEvents(Routes):
         "guest",
         answer=Media(EVENT_STREAM, "events named as in x-events", ELECTION_EVENTS),
         limited=True,
+        by_trustee_link=True,
     )
     async def election_events(self, req: Request, resp: Response, user: bytes, election: bytes) -> None:
         """Turnout and status of an election, as they change.
@@ -45,8 +43,8 @@ class ElectionEvents(Routes):
         `status` is sent at the beginning and after each change, `keys` after the ballots are published, `counting`
         while ballots are opened, and `turnout` every few seconds, at the same moments for everybody.
 
-        The stream ends after ten minutes, and `EventSource` connects again by itself. No token is needed, because all
-        of this is in the public log. With a token, organisers and trustees also see their drafts.
+        The stream ends after ten minutes, and `EventSource` connects again by itself. Organisers and trustees
+        can also follow their drafts.
         """
         hold(req, self._services.listeners.place(user))
         await self._ask(seen_election, election, user)

@@ -13,7 +13,6 @@ from ..plumbing.limits import Listeners, hold
 from ..plumbing.parse import GONE, doc
 from ..plumbing.sse import EVENT_STREAM, send_events, stopping_of
 from ..services import Routes, Services
-from ..signin.permissions import require_audience
 
 LISTENERS, LISTENERS_A_USER, STRANGERS = 6000, 20, 2000
 """For one worker. A phone on a bad network leaves streams behind, whose end the server learns late."""
@@ -52,16 +51,14 @@ class Live(Routes):
         """A meeting as it goes on.
 
         Each event is sent at the beginning, and when it changes. `time` comes every ten seconds: after a longer silence
-        connect again. Without a token only if the meeting's audience is everyone.
+        connect again.
         """
         hold(req, self._listeners.place(user))
         watch = hold(req, self._watches.watching(election, stopping_of(req)))
         await watch.ready()
-        require_audience(user, watch.audience)
         note = partial(note_listener, self._services, user, election, is_members_page=bool(own))
         events = _once_begun(req, watch, note, watch.events(seldom=bool(seldom), user=user if own else b""))
-        admitted = self._services.streams.while_admitted(req, events, election, HALL_TRUSTED_S)
-        send_events(resp, _for_audience(req, watch, admitted))
+        send_events(resp, self._services.streams.while_admitted(req, events, election, HALL_TRUSTED_S))
 
 
 async def _once_begun(
@@ -73,11 +70,4 @@ async def _once_begun(
         if watch.has_begun and not has_run and GONE not in req.scope:
             await action()
             has_run = True
-        yield event
-
-
-async def _for_audience(req: Request, watch: Watch, events: AsyncIterator[SSEvent]) -> AsyncIterator[SSEvent]:
-    """Passes the events on while the reader belongs to the audience. Whoever's code or link has ended is a stranger."""
-    async for event in events:
-        require_audience(req.context.bearer.user if req.context.bearer else b"", watch.audience)
         yield event

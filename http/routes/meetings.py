@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 import msgspec
 from falcon.asgi import Request
 from msgspec import UNSET, UnsetType
-from msgspec.structs import asdict
+from msgspec.structs import asdict, replace
 
 from ...voting.drafts.calling import MeetingBody, QuorumBody, VoteBody
 from ...voting.election.meetings import MOST_VOTES
@@ -28,11 +28,12 @@ from ..actions.meetings import (
 from ..actions.obstacles import ObstacleList, list_obstacles
 from ..actions.open_business import open_business_view
 from ..actions.phones import note_phone
+from ..actions.publishing import follow_requested_audience
 from ..plumbing.describe import MEETING, route
 from ..plumbing.parse import B64, Input, Nothing, doc
 from ..plumbing.problems import Refused
 from ..services import Routes
-from ..views.drafts import with_warnings
+from ..views.drafts import audience_warnings, with_warnings
 from ..views.elections import ElectionView
 from ..views.meetings import (
     MeetingCopyView,
@@ -105,7 +106,10 @@ class Meetings(Routes):
         of these fields go to `/api/elections/{id}`, as for any draft.
         """
         election = await call_meeting(self._services, req, user, body)
-        return await meeting_view(self._services, req, election, user)
+        await follow_requested_audience(self._services, req, user, election, body.audience)
+        meeting = await meeting_view(self._services, req, election, user)
+        warnings = audience_warnings(meeting.member_list, body.audience)
+        return replace(meeting, member_list=replace(meeting.member_list, warnings=warnings))
 
     @route(
         f"POST {MEETING}/copy",
@@ -151,27 +155,23 @@ class Meetings(Routes):
     @route("GET /api/meetings", "user", etag=True, by_api_key=True, by_code=True)
     async def meetings(
         self,
-        req: Request,
         user: bytes,
         role: Annotated[Literal["organiser"] | UnsetType, doc("Only those whose committee has the user.")] = UNSET,
         archived: Annotated[Literal["1"] | UnsetType, doc("Lists the archive instead.")] = UNSET,
     ) -> MeetingList:
         """The meetings in which the user has a part, newest first."""
-        return await meeting_list(self._services, req, user, only_own=role is not UNSET, archived=bool(archived))
+        return await meeting_list(self._services, user, only_own=role is not UNSET, archived=bool(archived))
 
-    @route(f"GET {MEETING}/status", "guest", etag=True)
+    @route(f"GET {MEETING}/status", "guest", etag=True, by_trustee_link=True)
     async def meeting_status(self, election: bytes) -> MeetingStatus:
-        """What a meeting is called, and how far it is.
-
-        No token is needed: a page can say so before anybody signs in.
-        """
+        """What a meeting is called, and how far it is."""
         return await meeting_status(self._services, election)
 
     @route(f"GET {MEETING}/sign-in", "anyone", etag=True)
     async def meeting_sign_in(self, election: bytes) -> MeetingSignIn:
         """How far a meeting is, and how its members sign in.
 
-        A server for members refuses the status to outsiders, and tells them only this.
+        This is all that a meeting tells those who may not read it.
         """
         return meeting_sign_in(await meeting_status(self._services, election))
 
@@ -192,8 +192,8 @@ class Meetings(Routes):
     ) -> MeetingView:
         """One meeting, with its votes.
 
-        Without a token only if its audience is everyone. A meeting that has not begun, and votes that were not opened,
-        are shown only to its members, trustees and committee.
+        Even if it is published, a meeting that has not begun, and votes that were not opened, are shown only to its
+        members, trustees and committee.
         """
         view = await meeting_view(self._services, req, election, user)
         await note_phone(self._services, user, view)

@@ -28,10 +28,7 @@ class RemarksBody(Input, frozen=True):
 class Minutes(Routes):
     @route(f"GET {MEETING}/minutes", "guest", "NotOnRoll", etag=True)
     async def meeting_minutes(self, req: Request, user: bytes, election: bytes) -> MinutesView:
-        """A meeting with the result of each vote, and who was entitled to it.
-
-        Without a token only if its audience is everyone.
-        """
+        """A meeting with the result of each vote, and who was entitled to it."""
         return await minutes_view(self._services, req, user, election)
 
     @route(f"GET {ELECTION}/minutes", "guest", "NotOnRoll NotOpen", etag=True)

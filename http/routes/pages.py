@@ -19,7 +19,7 @@ class NodeAddress(msgspec.Struct, frozen=True):
 class NodeList(msgspec.Struct, frozen=True):
     nodes: list[NodeAddress]
     casts: Annotated[str | None, doc("Another name of the nodes, only for ballots. Never send a token there.")]
-    members_only: Annotated[bool, doc("Only members can read the log, the elections and their results.")] = False
+    members_only: Annotated[bool, doc("Only members can read the log.")] = False
 
 
 class PagesView(msgspec.Struct, frozen=True):

@@ -24,10 +24,7 @@ class Results(Routes):
         election: bytes,
         language: Annotated[Language | UnsetType, doc("That of the `statements`. By default the election's.")] = UNSET,
     ) -> ResultsView:
-        """The count, every round of it, the accounting, and the result in words.
-
-        Without a token only where the election's audience is everyone.
-        """
+        """The count, every round of it, the accounting, and the result in words."""
         async with self._reading() as connection:
             seen = await shown_election(connection, election, user)
             return await results_of(
@@ -47,7 +44,7 @@ class Results(Routes):
     ) -> bytes:
         """The counted ballots of one question, as BLT or CSV, with those on paper.
 
-        Equal ballots share a line. Without a token only where the election's audience is everyone.
+        Equal ballots share a line.
         """
         content = await ballot_file(self._services, user, election, question, form)
         resp.downloadable_as = f"ballots-{question + 1}.{form}"
@@ -63,6 +60,6 @@ class Turnout(Routes):
     async def turnout(self, user: bytes, election: bytes) -> TurnoutView:
         """How the votes came in.
 
-        Not newer and not more exact than the events. Without a token only if the election's audience is everyone.
+        Not newer and not more exact than the events.
         """
         return await self._cache.of((await self._ask(shown_election, election, user)).election)

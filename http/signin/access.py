@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NoReturn
 
 from falcon.asgi import Request
 
@@ -11,15 +11,15 @@ from ...projections.accounts import api_keys, people
 from ...projections.accounts.api_keys import ApiKeyRow
 from ...projections.db.private import PrivateReader
 from ...projections.db.rows import Connection
-from ...projections.elections import queries, trustee_links
+from ...projections.elections import queries, readers, trustee_links
 from ...projections.elections.committee import COMMITTEE
 from ...projections.roll import code_keys, personal_links
 from ...voting.commands import Command
 from ...voting.leader.key_scope import RollCommand
-from ..plumbing.describe import MEETING, NOMINATIONS, Operation
+from ..plumbing.describe import ELECTION, MEETING, NOMINATIONS, Operation
 from ..plumbing.problems import Refused
 from .api_keys import PREFIX, current_key, read_key, require_allowed
-from .permissions import current_roles, for_login, is_visible, known_election
+from .permissions import current_roles, for_login, is_reader, is_visible, known_election, meeting_row
 from .tokens import ONLY_FOR_VOTING, Bearer
 
 if TYPE_CHECKING:
@@ -81,8 +81,10 @@ class Access:
             await self._check_voter(req, operation, req.context.bearer, election)
         elif req.context.bearer is not None:
             await self._check_powers(req, operation, req.context.bearer, election)
-        if operation.who in ("reader", "guest") and not operation.partly_open:
-            await self.require_reader(req)
+        if operation.is_for_readers and election and not await self._peek(is_reader, election, req.context.bearer):
+            await self._refuse_stranger(req, election)
+        if operation.shows_log and not operation.partly_open:
+            await self.require_log_access(req)
 
     async def require_in_scope(self, command: Command) -> None:
         """Keeps a limited key from a further round's roll. Raises Refused(OutOfScope).
@@ -94,33 +96,51 @@ class Access:
             if (await self._ask(self._services.draft, row)).first_round:
                 raise Refused("OutOfScope", "an API key with the scope limited cannot change a further round's roll")
 
-    async def may_read(self, req: Request) -> bool:
-        """Whether the log and its elections may be shown: to everybody, unless they are kept for members."""
-        if not self._members_only or req.context.roles:
-            return True
+    async def reads(self, req: Request, election: bytes) -> bool:
+        """Tells whether an admitted request may read an election, which need not be the one in its path."""
         bearer = req.context.bearer
-        return bearer is not None and await self._peek(_is_member, self._services.private, bearer)
+        if bearer and not bearer.has_account and not await self._reads_by_code(bearer, election):
+            bearer = None
+        return await self._peek(is_reader, election, bearer)
 
-    async def require_reader(self, req: Request) -> None:
-        """Raises Refused(NotAuthenticated, MembersOnly) unless `may_read`."""
-        if await self.may_read(req):
+    async def _refuse_stranger(self, req: Request, election: bytes) -> NoReturn:
+        """Says why not, without revealing a draft."""
+        if req.context.bearer is None:
+            raise Refused("NotAuthenticated", "only its own people can read this: sign in")
+        path = req.context.operation.path
+        if path.startswith(MEETING):
+            await self._ask(meeting_row, election)
+        row = await self._ask(known_election, election)
+        if path.startswith(ELECTION) and not (row.eid or row.is_meeting):
+            raise Refused("UnknownElection", "there is no such election")
+        raise Refused("NotAReader", "only its voters, committee and trustees can read this: try another address")
+
+    async def require_log_access(self, req: Request) -> None:
+        """Keeps the log for members, unless the server is public. Raises Refused(NotAuthenticated, MembersOnly)."""
+        if not self._members_only or req.context.roles:
             return
         if req.context.bearer is None:
             raise Refused("NotAuthenticated", "this server keeps its log for members: sign in")
-        raise Refused(
-            "MembersOnly", "this server keeps its log for members: this address has no role and is on no roll"
-        )
+        if not await self._peek(_is_member, self._services.private, req.context.bearer):
+            detail = "this server keeps its log for members: this address has no role and is on no roll"
+            raise Refused("MembersOnly", detail)
 
     async def _check_voter(self, req: Request, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
-        """A voting code or personal link opens the log and its own elections. In others its holder is a stranger."""
-        is_reading = operation.who in ("reader", "guest")
-        if not (is_reading or operation.by_code):
+        """A voting code or personal link opens the log and its own family. Elsewhere its holder is a stranger."""
+        if operation.who in ("reader", "guest"):
+            if not await self._reads_by_code(bearer, election):
+                req.context.bearer = None
+        elif not operation.by_code:
             raise Refused("OnlyForVoting", "this login is only for voting, with a code or a personal link")
-        if await self._is_in_force(bearer, election):
-            return
-        if not is_reading:
+        elif not await self._is_in_force(bearer, election):
             raise Refused("InvalidToken", "this code or link has ended, or is for another election: sign in again")
-        req.context.bearer = None
+
+    async def _reads_by_code(self, bearer: Bearer, election: bytes | None) -> bool:
+        """Tells whether a voting code or personal link is in force in the election, or in one whose voters read it."""
+        if await self._is_in_force(bearer, election):
+            return True
+        relatives = await self._peek(readers.granting_elections, election) if election else []
+        return any([await self._is_in_force(bearer, relative) for relative in relatives if relative != election])
 
     async def _check_trustee(self, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
         """A trustee's link opens the log, and the few routes of its own election that a trustee's page needs."""
@@ -147,6 +167,8 @@ class Access:
         ends_at_once = roles or person.second_step_at
         if ends_at_once and bearer.login and await self._services.refresh_tokens.was_ended(bearer.login, bearer.user):
             raise Refused("InvalidToken", "this login was ended")
+        if operation.by_admin and "admin" in roles:
+            return
         if operation.who == "organiser" and election and await self._is_seated(req, operation, election):
             return
         if operation.who in ("admin", "organiser") and operation.who not in roles:

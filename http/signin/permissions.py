@@ -7,16 +7,26 @@ from dataclasses import replace
 from msgspec import UnsetType
 
 from ...projections.db.rows import Connection
-from ...projections.elections import queries
+from ...projections.elections import queries, readers
 from ...projections.elections.committee import COMMITTEE
 from ...projections.meetings import meetings
 from ...projections.meetings.meetings import MeetingRow
 from ...voting.definitions.way import Way
-from ...voting.drafts.draft import Audience
 from ..plumbing.problems import Refused
+from .tokens import Bearer
 
 current_roles: ContextVar[Sequence[str]] = ContextVar("current_roles", default=())
 """The roles of the login whose request is being answered. A login for voting has none."""
+
+
+async def is_reader(connection: Connection, election: bytes, bearer: Bearer | None) -> bool:
+    """Tells whether the login of this request may read the election. Without a login, only a published one.
+
+    A login by a voting code or a personal link must have been admitted for this election.
+    """
+    if "admin" in current_roles.get() or (bearer and not bearer.has_account):
+        return True
+    return await readers.user_reads(connection, election, bearer.user if bearer else b"")
 
 
 def for_login(seen: queries.UserElection, user: bytes) -> queries.UserElection:
@@ -48,8 +58,8 @@ async def seen_election(connection: Connection, election: bytes, user: bytes) ->
 
 
 async def shown_election(connection: Connection, election: bytes, user: bytes) -> queries.UserElection:
-    """As `seen_election`. Without a login (an empty `user`) only elections for everyone."""
-    if not user and not await queries.is_for_everyone(connection, election):
+    """As `seen_election`, but a request without a login (an empty `user`) is asked for one that may see the draft."""
+    if not user and not (await known_election(connection, election)).eid:
         raise Refused("NotAuthenticated", "sign in to see this election")
     return await seen_election(connection, election, user)
 
@@ -83,11 +93,6 @@ async def own_meeting(connection: Connection, election: bytes, user: bytes) -> q
     """The list, if the user is on its committee. Raises Refused(UnknownMeeting, NotOrganiser)."""
     await meeting_row(connection, election)
     return await own_election(connection, election, user)
-
-
-def require_audience(user: bytes, audience: Audience) -> None:
-    if not user and audience == "signed-in":
-        raise Refused("NotAuthenticated", "sign in to see this meeting")
 
 
 def require_mailbox(way: Way | UnsetType, *, by_code: bool) -> None:

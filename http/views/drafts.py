@@ -2,11 +2,13 @@
 
 from collections.abc import Collection
 
+from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
 from ...voting.contests.candidate_ids import places_in_rules
 from ...voting.contests.id_warnings import id_warnings
 from ...voting.drafts.calling import VoteBody
+from ...voting.drafts.draft import Audience
 from ...voting.drafts.nominee_lines import nominee_warnings
 from ...voting.drafts.questions.as_contests import contests_of
 from ...voting.drafts.requests import DraftBody, DraftChange
@@ -45,4 +47,16 @@ async def with_warnings(
     if _has_places(body):
         contests = view.contests or (await contest_list(services, user, bytes(view.id))).contests
         warnings += id_warnings(body.contests or (), contests, known_ids)
+    if not isinstance(body, VoteBody):
+        warnings += audience_warnings(view, body.audience)
     return replace(view, warnings=warnings)
+
+
+def audience_warnings(view: ElectionView, requested: Audience | UnsetType) -> list[str]:
+    """Says how to get the audience that a draft's request named in vain."""
+    if requested in (UNSET, view.audience):
+        return []
+    return [
+        f"its audience is `{view.audience}`, not `{requested}`: change that in the console, with "
+        "`ballot organiser publish`, or with `PUT /api/elections/{id}/audience`"
+    ]

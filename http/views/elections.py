@@ -251,7 +251,6 @@ def _drafted(draft: ElectionDraft) -> dict[str, Any]:
         "organiser_key": draft.organiser_key or None,
         "fingerprint": fingerprint_in(draft).hex() or None,
         "epochs": shown_epochs(draft),
-        "audience": draft.audience,
         "description": draft.description,
         "attachments": draft.attachments or [],
         "private_attachments": draft.private_attachments or [],
@@ -285,6 +284,7 @@ def view(
         **_drafted(draft),
         id=B64(row.election),
         status=row.status.value,
+        audience=row.audience,
         organiser=B64(row.organiser),
         claims_until=to_time(row.claims_until_us or 0),
         eid=None if row.eid is None else B64(row.eid),
@@ -449,6 +449,9 @@ async def election_view(services: Services, election: bytes, user: bytes) -> Ele
     shown = msgspec.structs.replace(shown, voters=voters, group=group, alike=alike)
     if draft.first_round:
         shown = msgspec.structs.replace(shown, round_changes=await _round_changes(services, seen, draft))
+    if draft.first_round and not seen.election.eid:  # The tables learn of its family only when it opens.
+        first_round = await services.ask(known_election, bytes.fromhex(draft.first_round))
+        shown = msgspec.structs.replace(shown, audience=first_round.audience)
     if seen.seat and (call := await services.ask(nominations.call, election)):
         has_no_position = seen.election.eid or not (draft.contests is msgspec.UNSET or draft.takes_nominations)
         state: Literal["pending", "done"] = "done" if call.is_on_ballot or has_no_position else "pending"
@@ -488,16 +491,20 @@ async def election_list(
     archived: bool = False,
 ) -> ElectionList:
     """One page of the elections that the user may see, newest first."""
-    if not await services.access.may_read(req):
-        return ElectionList([], None)
     if req.context.bearer and not req.context.bearer.has_account:
         role = "voter"
     before = min(read_u64(unb64(cursor)), sys.maxsize) if cursor else sys.maxsize
+    page = await services.peek(
+        queries.list_seen, user, status=status, role=role, before=before, limit=limit + 1, archived=archived
+    )
+    visible = filter(is_visible, (for_login(seen, user) for seen in page[:limit]))
+    # A vote's roll keeps those who have left its meeting, and an organiser's id stays after her role has ended.
+    permitted = [
+        seen
+        for seen in visible
+        if seen.seat or (role != "organiser" and await services.access.reads(req, seen.election.election))
+    ]
     async with services.reading() as connection:
-        page = await queries.list_seen(
-            connection, user, status=status, role=role, before=before, limit=limit + 1, archived=archived
-        )
-        visible = filter(is_visible, (for_login(seen, user) for seen in page[:limit]))
-        shown = await views_of(services, connection, [seen for seen in visible if seen.seat or role != "organiser"])
+        shown = await views_of(services, connection, permitted)
     following = b64(u64(page[limit - 1].election.drafted_at)) if len(page) > limit else None
     return ElectionList(shown, following)

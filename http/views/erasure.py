@@ -9,7 +9,7 @@ import msgspec
 from ...ledger.clock import system_time_us
 from ...projections.accounts import people
 from ...projections.db.rows import Connection
-from ...projections.elections import queries
+from ...projections.elections import queries, readers
 from ...projections.elections.related import related_to
 from ...projections.erasure.deleted_drafts import deleted_with_lists, has_list
 from ...projections.erasure.erasing import needed_by
@@ -128,12 +128,10 @@ async def found_people(services: Services, address: str) -> FoundPeople:
     return FoundPeople(list(found.values()))
 
 
-async def erasure_preview(
-    services: Services, person: bytes, *, for_admin: bool, may_read: bool = True
-) -> ErasurePreview:
+async def erasure_preview(services: Services, person: bytes, *, for_admin: bool) -> ErasurePreview:
     """Notes and drafts are the committee's, so only an admin's preview searches them.
 
-    Somebody who `may_read` the log is told the titles in it. On a server for members, an outsider is not.
+    The person herself learns only of elections that she reads, and the id of one that still needs her.
     """
     tags = await known_tags(services, person)
     now_us = system_time_us()
@@ -147,13 +145,14 @@ async def erasure_preview(
         blocking |= {row.meeting for row in rows if row.meeting and row.election in blocking}
         elections = []
         for row in sorted(rows, key=lambda row: -row.drafted_at):
-            is_published = row.eid or row.is_meeting or row.election in public
-            is_shown = bool(for_admin or row.seat_of(person) or (may_read and is_published))
+            is_announced = bool(row.eid or row.is_meeting or row.election in public)
+            is_readable = is_announced and await readers.user_reads(connection, row.election, person)
+            is_shown = bool(for_admin or row.seat_of(person) or is_readable)
             blocks = row.election in blocking
             if (row.is_meeting or not row.meeting) and (is_shown or blocks):
                 title = (await stored_draft(connection, services.private, row)).title if is_shown else ""
                 effect = effects.get(row.election, Effect())
-                words = sorted(effect.doubts), sorted(public.get(row.election, ()))
+                words = sorted(effect.doubts), sorted(public.get(row.election, ()) if is_shown else ())
                 elections.append(AffectedElection(B64(row.election), title, blocks, effect.changes_notes, *words))
         until_us = max([await kept_until_us(connection, tag) for tag in tags])
         requested = await is_waiting(connection, known.ids)

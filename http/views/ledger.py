@@ -83,7 +83,7 @@ async def checkpoint_note(services: Services, *, witnessed: bool) -> bytes:
 
 async def entry_page(services: Services, req: Request, first: int, to: int) -> Entries:
     if services.settings.members_only and not (first == to and await _is_open(services, to)):
-        await services.access.require_reader(req)
+        await services.access.require_log_access(req)
     async with services.reading() as connection:
         newest = await queries.applied(connection)
         found = await queries.entries(connection, first, min(to, first + MOST_ENTRIES - 1), MOST_BYTES)

@@ -1,4 +1,4 @@
-"""What a server for members tells outsiders: enough to sign in and to check a receipt, and no text or figure."""
+"""What an unpublished vote tells outsiders: enough to sign in and to check a receipt, and no text or figure."""
 
 from datetime import datetime
 from typing import Annotated

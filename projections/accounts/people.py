@@ -81,6 +81,7 @@ _ENDING_ACCESS = [
     "TellersChanged",
     "ElectionHandedOver",
     "ElectionPassedOn",
+    "AudienceChanged",
 ]
 # Of the erasures only those of a person count: the others follow every secret vote.
 _NEWEST_LOSS = """

@@ -27,6 +27,12 @@ def _telling(user: str) -> str:
     return f"(elections.tellers is not null and {user} <> ''::bytea and position({user} in elections.tellers) > 0)"
 
 
+def has_seat(user: str) -> str:
+    """Builds the condition that somebody is on an election's committee, or is its teller. `user` is SQL for the id."""
+    is_organiser = f"exists (select from roles where user_id = {user} and role = 'organiser' and withdrawn_at is null)"
+    return f"(elections.organiser = {user} and {is_organiser} or {_seated(user)} or {_telling(user)})"
+
+
 def roles_of(user: str) -> str:
     """The roles that somebody holds now. `user` is SQL for the id."""
     return f"""array(select role from roles where user_id = {user} and withdrawn_at is null

@@ -13,7 +13,7 @@ from psycopg import sql
 from ...ledger.format.entry import decode_map
 from ...ledger.format.members import CONF_KINDS, NodeRecord, membership_of
 from ...ledger.raft.quorum import majority
-from ...voting.drafts.draft import ElectionDraft
+from ...voting.drafts.draft import Audience, ElectionDraft
 from ...voting.election.committee import Seat
 from ...voting.election.count_gate import WaitReason, count_waits_for
 from ...voting.election.interruptions import AfterRestore
@@ -100,6 +100,7 @@ class ElectionRow:
     archived: bool = False
     concluded: bool = False  # It has ended with a result that needed no vote.
     after_restore: AfterRestore | None = None
+    audience: Audience = "signed-in"  # That of its family.
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "status", Status(self.status))  # The database gives the word.
@@ -108,6 +109,11 @@ class ElectionRow:
     def is_meeting(self) -> bool:
         """Whether it is a meeting's list of members."""
         return self.meeting == self.election
+
+    @property
+    def is_public(self) -> bool:
+        """Whether its family is published, so that anybody may read it."""
+        return self.audience != "signed-in"
 
     @property
     def is_paused(self) -> bool:
@@ -192,6 +198,7 @@ _OTHERS = {
     "concluded": CONCLUDED,
     "after_restore": AFTER_RESTORE,
     "archived": _ARCHIVED,
+    "audience": "audience_of(elections.election)",
     "claims_until_us": "(select until_us from claim_windows as claims where claims.eid = elections.eid)",
     "disputed": DISPUTED,
     "awaited_since_us": f"case coalesce(elections.scheme, '{DEFAULT_SCHEME}') {_AWAITED_SINCE} end",
@@ -205,10 +212,7 @@ def _column_of(field: Field[Any]) -> str:
 
 
 _COLUMNS = ", ".join(map(_column_of, fields(ElectionRow)))
-# A draft is canonical JSON, so text that somebody wrote cannot contain these quotes unescaped.
-_LISTED = """position('"audience":"listed"'::bytea in elections.draft) > 0"""
-_BY_LINK = """position('"audience":"everyone"'::bytea in elections.draft) > 0"""
-_FOR_EVERYONE = f"(elections.eid is not null and ({_LISTED} or {_BY_LINK}))"
+_LISTED = "(elections.status <> 'cancelled' and audience_of(elections.election) = 'listed')"
 _RUNS_IT = f"(elections.organiser = %(user)b or {SEATED})"
 _TAKES_PART = f"{_RUNS_IT} or roll.weight is not null or invited.user_id is not null"
 _SEEN = f"""
@@ -284,12 +288,10 @@ async def list_seen(
 ) -> list[UserElection]:
     """Elections drafted before entry `before`, newest first. Drafts are shown only to their committee and trustees.
 
-    Whoever has no part in an election does not find it if it is cancelled, or for those who have the link; with an
-    empty `user`, only if it is listed. `role` (organiser, voter or trustee) selects those in which the user has
-    this role. Of a meeting it has only the votes that were opened.
+    Whoever has no part in an election finds it only if it is listed, and not cancelled. `role` (organiser, voter or
+    trustee) selects those in which the user has this role. Of a meeting it has only the votes that were opened.
     """
-    for_strangers = f"elections.status <> 'cancelled' and {f'not {_BY_LINK}' if user else _LISTED}"
-    shown = f"({_TAKES_PART} or {for_strangers})" if user else for_strangers
+    shown = f"({_TAKES_PART} or {_LISTED})" if user else _LISTED
     where = f"""where {shown} and elections.drafted_at < %(before)s and {_ARCHIVED} = %(archived)s
                and (elections.meeting is null or elections.eid is not null)
                and (%(status)t::text is null or elections.status = %(status)t)
@@ -330,12 +332,6 @@ async def meetings_seen(connection: Connection, user: bytes) -> list[UserElectio
     """The lists of the meetings in which the user has a part, newest first."""
     where = f"where elections.meeting = elections.election and ({_TAKES_PART}) order by elections.drafted_at desc"
     return await _seen(connection, where, {"user": user})
-
-
-async def is_for_everyone(connection: Connection, election: bytes) -> bool:
-    """Whether people without a login may see this election. They never see drafts."""
-    query = f"select 1 from elections where election = %b and {_FOR_EVERYONE}"
-    return bool(await column(connection, query, (election,)))
 
 
 async def _seen(connection: Connection, where: str, values: dict[str, Any]) -> list[UserElection]:

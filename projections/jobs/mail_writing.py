@@ -138,6 +138,7 @@ class Writer:
         has_reason = due.kind == CANCELLATION or (due.kind == INVITATION and row.replaces)
         return with_corrections(occasion, corrected)._replace(
             is_meeting=row.is_meeting and due.kind not in CALL_KINDS,
+            is_public=row.is_public,
             branding=await current_branding(connection),
             why=await _own_words(connection, private, due) if has_reason else "",
             is_cancelled_by_restore=row.after_restore == "cancelled",

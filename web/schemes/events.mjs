@@ -22,6 +22,7 @@ export const KINDS = {
   ApiKeyUsed: { election: id, key: id, user: id, entries: count },
   LimitedApiKeyCreated: { key: id, user: id, name: label, expires_us: count, digest: hash },
   AttachmentStored: { election: id, file: hash, part: count },
+  AudienceChanged: { skippable: optional(truth), election: id, audience: oneOf(["everyone", "listed", "signed-in"]), by: id },
   ElectionCancelled: { order: optional(bytes(112)), election: id, by: blob, restored: optional(truth) },
   ElectionClosed: { order: optional(bytes(112)), election: id, eid: hash, casts: count, by: blob, claims_until_us: optional(count) },
   CommitteeChanged: { election: id, organisers: list(id, 500), observers: list(id, 500) },
@@ -165,6 +166,7 @@ export const LIFE_CYCLE = {
   VoteAnnulled: when(["closed", "published", "tallied", "cancelled"], "ballots", "AnnulledWrongly"),
   WithdrawalsAnnulled: when(["closed", "published", "tallied", "cancelled"], "ballots", "AnnulledWrongly"),
   AttachmentStored: when(["draft"], "ballots", "ChangedAfterFreeze"),
+  AudienceChanged: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
   ElectionCancelled: when(["draft", "frozen", "scheduled", "open"], "ballots", "CancelledAfterClose"),
   ElectionClosed: when(["open"], "ballots", "ClosedWrongly"),
   CommitteeChanged: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
@@ -320,7 +322,7 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "SittingCalled", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "AudienceChanged", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "SittingCalled", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
 
 /**
  * What an entry of these kinds records if it has a private part.
@@ -335,6 +337,6 @@ export const GROUPS = {
   result: ["BallotsPublished", "BoardAttested", "BoardRejected", "CountAbandoned", "CountAllowed", "CountAttested", "ElectionConcluded", "ElectionGivenUp", "MixCancelled", "MixKeyLost", "MixPartSent", "MixStarted", "MixStepAttested", "NamedBallotsPublished", "NomineeRulingMade", "RemarksWritten", "RulingMade", "RulingTakenBack", "TallyAttested", "TallyPublished", "TallySeeds", "TieConceded", "TrusteeKeyLost", "TrusteeKeyReleased", "UnopposedRulingMade", "UnopposedRulingTakenBack", "VoteAnnulled", "WithdrawalsAnnulled"],
   meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "RollCalled", "SittingCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],
   mail: ["MailBounced", "MailClaimed", "MailOrdered", "MailReported", "NominationMailUpdated", "RemindersPlanned"],
-  records: ["AddressesKept", "ArchiveChanged", "ErasureAsked", "NominationsErased", "PrivateErased", "RecordsKept", "VotersErased", "VotersKept"],
+  records: ["AddressesKept", "ArchiveChanged", "AudienceChanged", "ErasureAsked", "NominationsErased", "PrivateErased", "RecordsKept", "VotersErased", "VotersKept"],
   servers: ["ApiKeyCreated", "ApiKeyRevoked", "ApiKeyUsed", "BrandingSet", "ClockSetBack", "ClusterRecovered", "ForkAcknowledged", "ForkRecorded", "Genesis", "IdentityKeyEnrolled", "LimitedApiKeyCreated", "MembersAnnounced", "NodeAdded", "NodeKeyRotated", "NodeRemoved", "PagesPublished", "PasswordChanged", "RecoveryCodeUsed", "RecoveryCodesRenewed", "RoleGranted", "RoleWithdrawn", "SecondStepDisabled", "SecondStepEnabled", "TermOpened", "TrusteeKeyOffered", "UserRegistered"],
 };

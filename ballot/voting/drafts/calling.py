@@ -22,10 +22,10 @@ from .settings import (
     OrganisedBy,
     OrganiserKey,
     PersonalLinks,
+    RequestedAudience,
     SchemeChoice,
     SignInWay,
     TimeZone,
-    Visibility,
 )
 
 Quorum = int | Annotated[str, msgspec.Meta(max_length=100)] | None
@@ -52,7 +52,7 @@ class MeetingBody(QuorumBody, frozen=True, forbid_unknown_fields=True, kw_only=T
     organised_by: OrganisedBy = ""
     contact: Contact = ""
     language: MailLanguage = "en"
-    audience: Visibility = "signed-in"
+    audience: RequestedAudience = "signed-in"
     opens_at: Annotated[Time | None, doc("Its announced beginning.")] = None
     time_zone: TimeZone | msgspec.UnsetType = msgspec.UNSET
     k: Threshold = 0

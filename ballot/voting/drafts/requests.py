@@ -28,10 +28,10 @@ from .settings import (
     OrganisedBy,
     OrganiserKey,
     PersonalLinks,
+    RequestedAudience,
     SchemeChoice,
     SignInWay,
     TimeZone,
-    Visibility,
 )
 
 MINUTE_US = 60_000_000
@@ -84,7 +84,7 @@ class DraftBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     claims_s: ClaimsPeriod = CLAIMS_S
     k: Threshold = 0
     epochs: EpochsBody | None = None
-    audience: Visibility = "signed-in"
+    audience: RequestedAudience = "signed-in"
     description: Introduction = ""
     organised_by: OrganisedBy = ""
     contact: Contact = ""
@@ -115,7 +115,7 @@ class DraftChange(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     claims_s: ClaimsPeriod | msgspec.UnsetType = msgspec.UNSET
     k: Threshold | msgspec.UnsetType = msgspec.UNSET
     epochs: EpochsBody | msgspec.UnsetType | None = msgspec.UNSET
-    audience: Visibility | msgspec.UnsetType = msgspec.UNSET
+    audience: RequestedAudience | msgspec.UnsetType = msgspec.UNSET
     description: Introduction | msgspec.UnsetType = msgspec.UNSET
     organised_by: OrganisedBy | msgspec.UnsetType = msgspec.UNSET
     contact: Contact | msgspec.UnsetType = msgspec.UNSET

@@ -19,9 +19,12 @@ TimeZone = Annotated[
 Visibility = Annotated[
     Audience,
     doc(
-        "With `everyone`, whoever has the link can see the election, its ballots and its result without signing in. "
-        "`listed` also lists it for strangers and on the front page."
+        "With `signed-in`, only its voters, committee, tellers and trustees, and admins, can read it. With `everyone`, "
+        "so can whoever has the link, without signing in. `listed` also lists it for strangers and on the front page."
     ),
+]
+RequestedAudience = Annotated[
+    Audience, doc("As in `PUT /api/elections/{id}/audience`. Here it publishes only on a public server.")
 ]
 
 SignInWay = Annotated[Way, doc("How voters sign in: with their mailbox, with a voting code, or with both.")]

@@ -10,6 +10,7 @@ from .. import commands as c
 from .. import tables as t
 from ..decide import Decide, decide
 from ..election.api_keys import WithApiKey
+from ..election.audience import ChangeAudience
 from ..life_cycle import DRAFT
 from ..state import View
 
@@ -32,6 +33,8 @@ def _off_limits(election: t.Election | None, command: c.Command) -> str | None:
     """What the command would change that a limited key must leave alone."""
     if election and election.meeting:  # Its list stays a draft while its votes are open.
         return "a meeting or its votes"
+    if election and isinstance(command, ChangeAudience) and election.status is not DRAFT:
+        return "the audience after the opening"
     if election and isinstance(command, RollCommand):
         if election.status is not DRAFT:
             return "the roll after the opening"

@@ -48,8 +48,7 @@ class Erasure(AccountRoutes):
     async def preview_own_erasure(self, req: Request, resp: Response, user: bytes) -> ErasurePreview:
         """What erasing one's own account would take, and what it must wait for."""
         await self._accounts.limit(req, resp)
-        may_read = await self._services.access.may_read(req)
-        return await erasure_preview(self._services, user, for_admin=False, may_read=may_read)
+        return await erasure_preview(self._services, user, for_admin=False)
 
     @route("POST /api/users/search", "admin", "BadAddress", example={"email": "member@example.org"})
     async def find_people(self, body: PersonSearch) -> FoundPeople:

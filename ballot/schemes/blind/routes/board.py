@@ -60,10 +60,7 @@ class Board(Routes):
             ),
         ] = UNSET,
     ) -> None:
-        """The published ballots.
-
-        Without a token only if the election's audience is everyone.
-        """
+        """The published ballots."""
         if prefix is UNSET:
             _send(resp, await views.ballots_after(self._services, user, election, after or ""))
         else:
