@@ -195,7 +195,7 @@ class Club:
         corrected = await act("reissueElection")
         await act("eraseNominations")
         await act("cancelElection", {"mail": False}, election=corrected["id"])
-        await act.each("archive unarchive previewVotersErasure eraseVoters")
+        await act.each("changeAudience archive unarchive previewVotersErasure eraseVoters")
 
     async def given_up(self) -> None:
         await self._create("draftElection", questions=[CHAIR], scheme="mixnet")

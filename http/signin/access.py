@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NoReturn
+from typing import TYPE_CHECKING
 
 from falcon.asgi import Request
 
-from ...ledger.format.frame import read_u64
 from ...projections.accounts import api_keys, people
 from ...projections.accounts.api_keys import ApiKeyRow
 from ...projections.db.private import PrivateReader
 from ...projections.db.rows import Connection
-from ...projections.elections import queries, readers, trustee_links
+from ...projections.elections import queries, trustee_links
 from ...projections.elections.committee import COMMITTEE
 from ...projections.roll import code_keys, personal_links
 from ...voting.commands import Command
@@ -19,7 +18,7 @@ from ...voting.leader.key_scope import RollCommand
 from ..plumbing.describe import ELECTION, MEETING, NOMINATIONS, Operation
 from ..plumbing.problems import Refused
 from .api_keys import PREFIX, current_key, read_key, require_allowed
-from .permissions import current_roles, for_login, is_reader, is_visible, known_election, meeting_row
+from .permissions import current_roles, for_login, is_in_force, is_reader, is_visible, known_election, meeting_row
 from .tokens import ONLY_FOR_VOTING, Bearer
 
 if TYPE_CHECKING:
@@ -39,6 +38,7 @@ class Access:
     async def identify(self, req: Request, operation: Operation) -> bytes:
         """The user whose access token or API key the request has. Empty if none is sent or needed. Raises Refused."""
         who, req.context.bearer, req.context.roles, req.context.api_key = operation.who, None, [], ""
+        req.context.sent_bearer = None  # It stays when `bearer` is dropped, because it may read a related election.
         current_key.set(None)
         current_roles.set(())
         for name in LINKABLE if who == "nobody" else ():
@@ -59,7 +59,8 @@ class Access:
             bearer = Bearer((await self._valid_key(req)).user_id)
         else:
             bearer = self._services.tokens.read(token)
-        req.context.bearer, req.context.user = bearer, bearer.user
+        req.context.bearer = req.context.sent_bearer = bearer
+        req.context.user = bearer.user
         return bearer
 
     async def _valid_key(self, req: Request) -> ApiKeyRow:
@@ -81,8 +82,8 @@ class Access:
             await self._check_voter(req, operation, req.context.bearer, election)
         elif req.context.bearer is not None:
             await self._check_powers(req, operation, req.context.bearer, election)
-        if operation.is_for_readers and election and not await self._peek(is_reader, election, req.context.bearer):
-            await self._refuse_stranger(req, election)
+        if operation.is_for_readers and election:
+            await self.require_reader(req, election)
         if operation.shows_log and not operation.partly_open:
             await self.require_log_access(req)
 
@@ -98,13 +99,12 @@ class Access:
 
     async def reads(self, req: Request, election: bytes) -> bool:
         """Tells whether an admitted request may read an election, which need not be the one in its path."""
-        bearer = req.context.bearer
-        if bearer and not bearer.has_account and not await self._reads_by_code(bearer, election):
-            bearer = None
-        return await self._peek(is_reader, election, bearer)
+        return await self._peek(is_reader, self._services.private, election, req.context.sent_bearer)
 
-    async def _refuse_stranger(self, req: Request, election: bytes) -> NoReturn:
-        """Says why not, without revealing a draft."""
+    async def require_reader(self, req: Request, election: bytes) -> None:
+        """Raises Refused(NotAuthenticated, NotAReader) unless it `reads`. A draft stays unknown to a stranger."""
+        if await self.reads(req, election):
+            return
         if req.context.bearer is None:
             raise Refused("NotAuthenticated", "only its own people can read this: sign in")
         path = req.context.operation.path
@@ -126,21 +126,15 @@ class Access:
             raise Refused("MembersOnly", detail)
 
     async def _check_voter(self, req: Request, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
-        """A voting code or personal link opens the log and its own family. Elsewhere its holder is a stranger."""
-        if operation.who in ("reader", "guest"):
-            if not await self._reads_by_code(bearer, election):
-                req.context.bearer = None
-        elif not operation.by_code:
+        """A voting code or personal link stands for its member in its own elections. In others it is no user."""
+        is_reading = operation.who in ("reader", "guest")
+        if not (is_reading or operation.by_code):
             raise Refused("OnlyForVoting", "this login is only for voting, with a code or a personal link")
-        elif not await self._is_in_force(bearer, election):
+        if await self._peek(is_in_force, self._services.private, bearer, election):
+            return
+        if not is_reading:
             raise Refused("InvalidToken", "this code or link has ended, or is for another election: sign in again")
-
-    async def _reads_by_code(self, bearer: Bearer, election: bytes | None) -> bool:
-        """Tells whether a voting code or personal link is in force in the election, or in one whose voters read it."""
-        if await self._is_in_force(bearer, election):
-            return True
-        relatives = await self._peek(readers.granting_elections, election) if election else []
-        return any([await self._is_in_force(bearer, relative) for relative in relatives if relative != election])
+        req.context.bearer = None
 
     async def _check_trustee(self, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
         """A trustee's link opens the log, and the few routes of its own election that a trustee's page needs."""
@@ -148,11 +142,6 @@ class Access:
             raise Refused("OnlyForVoting", "a trustee's link is not enough for this: sign in with a mailed code")
         if not await self._peek(trustee_links.is_in_force, bearer.user, bearer.login, election):
             raise Refused("InvalidToken", "this link has ended, or is for another election: sign in again")
-
-    async def _is_in_force(self, bearer: Bearer, election: bytes | None) -> bool:
-        if bearer.by_link:
-            return await self._peek(personal_links.is_in_force, bearer.user, read_u64(bearer.login), election)
-        return await self._peek(code_keys.is_in_force, self._services.private, bearer.user, election)
 
     async def _check_powers(self, req: Request, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
         person = await self._peek(people.person, bearer.user)

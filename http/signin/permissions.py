@@ -6,11 +6,14 @@ from dataclasses import replace
 
 from msgspec import UnsetType
 
+from ...ledger.format.frame import read_u64
+from ...projections.db.private import PrivateReader
 from ...projections.db.rows import Connection
 from ...projections.elections import queries, readers
 from ...projections.elections.committee import COMMITTEE
 from ...projections.meetings import meetings
 from ...projections.meetings.meetings import MeetingRow
+from ...projections.roll import code_keys, personal_links
 from ...voting.definitions.way import Way
 from ..plumbing.problems import Refused
 from .tokens import Bearer
@@ -19,14 +22,23 @@ current_roles: ContextVar[Sequence[str]] = ContextVar("current_roles", default=(
 """The roles of the login whose request is being answered. A login for voting has none."""
 
 
-async def is_reader(connection: Connection, election: bytes, bearer: Bearer | None) -> bool:
-    """Tells whether the login of this request may read the election. Without a login, only a published one.
-
-    A login by a voting code or a personal link must have been admitted for this election.
-    """
-    if "admin" in current_roles.get() or (bearer and not bearer.has_account):
+async def is_reader(connection: Connection, private: PrivateReader, election: bytes, bearer: Bearer | None) -> bool:
+    """Tells whether the login of this request may read the election. Without a login, only a published one."""
+    if "admin" in current_roles.get():
         return True
-    return await readers.user_reads(connection, election, bearer.user if bearer else b"")
+    if bearer is None or bearer.has_account:
+        return await readers.user_reads(connection, election, bearer.user if bearer else b"")
+    for granting in await readers.granting_elections(connection, election):
+        if await is_in_force(connection, private, bearer, granting):
+            return True
+    return await readers.user_reads(connection, election, b"")
+
+
+async def is_in_force(connection: Connection, private: PrivateReader, bearer: Bearer, election: bytes | None) -> bool:
+    """Tells whether a login's voting code or personal link is good in this election or its meeting, or else in any."""
+    if bearer.by_link:
+        return await personal_links.is_in_force(connection, bearer.user, read_u64(bearer.login), election)
+    return await code_keys.is_in_force(connection, private, bearer.user, election)
 
 
 def for_login(seen: queries.UserElection, user: bytes) -> queries.UserElection:

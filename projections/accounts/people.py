@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from ..db.private import PrivateReader, address_in
 from ..db.rows import BytesArray, Connection, column, first
 from ..elections.committee import ROLES, SEATED, roles_of
-from ..elections.queries import CONCLUDED, account_by_user
+from ..elections.queries import NOT_DELETED, account_by_user
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,10 +31,6 @@ select exists (select from users where user_id = %(user)b)
 
 _USER = "(select user_id from accounts where tag = %(tag)b)"
 _HAS_ROLE = f"cardinality({roles_of(_USER)}) > 0"
-
-NOT_DELETED = f"""(elections.status <> 'cancelled' or elections.eid is not null or {CONCLUDED}
-                  or exists (select from meetings where election = elections.election and began_us > 0))"""
-"""A condition: the roll and the trustees of this election are members. A meeting's list is cancelled when it ends."""
 
 # No joins: without statistics PostgreSQL would read every roll. This looks into each one by its key.
 _IS_MEMBER = f"""

@@ -89,6 +89,7 @@ class _Doers(msgspec.Struct):
     command: bytes | None = None
     actor: bytes | None = None
     by: bytes | None = None
+    admin: bytes | None = None
     organiser: bytes | None = None
     key: bytes = b""  # Of `ApiKeyUsed`, like the next.
     entries: int = 0
@@ -125,7 +126,7 @@ async def acts(
         if is_by_restore:  # It was done in the organiser's name, but is not her act.
             continue
         api_key = key if entry.index <= key_until else b""
-        kind, user = entry.kind, said.actor or said.by or organiser
+        kind, user = entry.kind, said.actor or said.by or said.admin or organiser
         if kind == "NominationChanged":
             changed = await private.read(connection, entry.index, NominationChanged.Private) if private else None
             if changed is None or not changed.organiser:

@@ -194,6 +194,9 @@ _ARCHIVED = """coalesce(
     (select archived from archive where archive.election = coalesce(elections.meeting, elections.election)), false)"""
 CONCLUDED = """(elections.status = 'cancelled' and elections.eid is null and elections.meeting is null and coalesce(
     (select true from conclusions where conclusions.election = elections.election), elections.rulings > 0, false))"""
+NOT_DELETED = f"""(elections.status <> 'cancelled' or elections.eid is not null or {CONCLUDED}
+                  or exists (select from meetings where election = elections.election and began_us > 0))"""
+"""A condition: it is more than a deleted draft. A meeting's list is cancelled when it ends."""
 _OTHERS = {
     "concluded": CONCLUDED,
     "after_restore": AFTER_RESTORE,

@@ -3,6 +3,7 @@
 from ..db.rows import Connection, column
 from ..roll.electors import TAG
 from .committee import has_seat
+from .queries import NOT_DELETED
 
 # A meeting's list stands for its votes, whose rolls still have members who were taken off it since.
 _GRANTING = """
@@ -16,7 +17,7 @@ with recursive granting (election) as (
     ) as later
 )"""
 # The root counts while it is a draft, because a meeting and a call for nominations stay drafts.
-_IS_IN_EFFECT = "(elections.eid is not null or elections.election = family_root(%(election)b))"
+_IS_IN_EFFECT = f"(elections.eid is not null or elections.election = family_root(%(election)b) and {NOT_DELETED})"
 _ELECTIONS = (
     "granting cross join lateral (select * from elections where election = granting.election offset 0) elections"
 )
@@ -31,8 +32,9 @@ where {_IS_IN_EFFECT} and (
           or (select true from roll_tags where election = elections.election and mailbox = {tag}
               and is_on_roll(election, voter) and not address_is_outdated(election, voter, tag) limit 1))
    or {has_seat(user)}
-   or (select invited_at from invited_trustees where election = elections.election and user_id =
-         (select user_id from trustee_tags where election = elections.election and tag = {tag})) is not null
+   or {NOT_DELETED} and (
+          select invited_at from invited_trustees where election = elections.election and user_id =
+            (select user_id from trustee_tags where election = elections.election and tag = {tag})) is not null
 limit 1"""
 
 

@@ -11,7 +11,7 @@ import pytest
 from msgspec.structs import replace
 
 from ballot.projections.db.private import PrivateReader
-from ballot.projections.elections import queries, trustees
+from ballot.projections.elections import queries, readers, trustees
 from ballot.projections.erasure import erasing, identities, listings, personal, retention
 from ballot.projections.jobs import duties, mail_due, tallying
 from ballot.projections.jobs.mail_due import START, MailRound
@@ -32,7 +32,7 @@ VOTERS = 20_000
 MOST_LOOKS = 50
 """For each voter. A query that compares all with all looks at thousands."""
 FOR_ONE = {
-    *("account_by_tag", "account_by_user", "seen", "list_seen", "electors"),
+    *("account_by_tag", "account_by_user", "seen", "list_seen", "electors", "user_reads"),
     *("ballot_status", "is_spent", "line", "lines", "former", "version", "place"),
     *("counts", "page of the lost", "queued_elsewhere", "ticked"),
 }
@@ -142,6 +142,7 @@ QUESTIONS: dict[str, Callable[[Connection], Awaitable[object]]] = {
     "account_by_user": lambda line: queries.account_by_user(line, TAGS[5][:16]),
     "seen": lambda line: queries.seen(line, TAGS[0][:16], TAGS[5][:16]),
     "list_seen": lambda line: queries.list_seen(line, TAGS[5][:16], status=None, before=9, limit=5),
+    "user_reads": lambda line: readers.user_reads(line, TAGS[0][:16], TAGS[5][:16]),
     "everybody": everybody,
     "groups": lambda line: franchises.groups(line, TAGS[0][:16]),
     "franchises": lambda line: franchises.on_roll(line, TAGS[0][:16]),
@@ -209,7 +210,7 @@ FEW_ROWS = {
     *("applied", "roles", "tag_of", "invited_as", "election", "election_by_eid", "attestations", "entry", "votes_of"),
     *("membership_entries", "newest_members", "checkpoint_note", "newest_witnessed", "witness_lines"),
     *("voting_nodes", "majority_of_nodes", "has_voting_begun", "sole_holder", "vote_ids", "previous_rounds"),
-    *("of", "bucket", "is_for_everyone", "attesting", "pages", "is_known_to_voters"),
+    *("of", "bucket", "attesting", "pages", "is_known_to_voters"),
 }
 """Queries on one table, by its key, or on tables that do not grow with the voters."""
 

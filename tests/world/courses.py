@@ -193,12 +193,13 @@ def beside_the_vote(vote: Vote) -> list[c.Command]:
 
 
 def in_committee(life: Life) -> list[c.Command]:
-    """A further organiser keeps the records, and hands the election over to herself as an admin."""
+    """A further organiser keeps the records, publishes the election, and hands it over to herself as an admin."""
     election, deputy = life.election, life.user("deputy")
     return [
         *(life.register("organiser"), life.register("deputy"), life.draft()),
         c.Appoint(life.command("appoint"), election, life.organiser, deputy, "organiser"),
         c.KeepRecords(life.command("keep"), election, deputy, VOTING_US + YEAR_US),
+        c.ChangeAudience(life.command("publish"), election, deputy, "everyone"),
         *(c.GrantRole(life.command("deputy", role), deputy, role, b"") for role in ("admin", "organiser")),
         c.HandOver(life.command("hand over"), election, deputy, deputy),
         c.AskErasure(life.command("ask"), life.organiser, VOTING_US + YEAR_US),

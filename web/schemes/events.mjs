@@ -22,7 +22,7 @@ export const KINDS = {
   ApiKeyUsed: { election: id, key: id, user: id, entries: count },
   LimitedApiKeyCreated: { key: id, user: id, name: label, expires_us: count, digest: hash },
   AttachmentStored: { election: id, file: hash, part: count },
-  AudienceChanged: { skippable: optional(truth), election: id, audience: oneOf(["everyone", "listed", "signed-in"]), by: id },
+  AudienceChanged: { skippable: optional(truth), election: id, audience: oneOf(["everyone", "listed", "signed-in"]), admin: optional(id) },
   ElectionCancelled: { order: optional(bytes(112)), election: id, by: blob, restored: optional(truth) },
   ElectionClosed: { order: optional(bytes(112)), election: id, eid: hash, casts: count, by: blob, claims_until_us: optional(count) },
   CommitteeChanged: { election: id, organisers: list(id, 500), observers: list(id, 500) },
@@ -322,7 +322,7 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "AudienceChanged", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "SittingCalled", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "SittingCalled", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
 
 /**
  * What an entry of these kinds records if it has a private part.

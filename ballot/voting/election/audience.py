@@ -4,13 +4,15 @@ A meeting and its votes, or an election and its further rounds, are a family wit
 family's root: the meeting, or the first round.
 """
 
+from msgspec import UNSET, UnsetType
+
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..drafts.draft import Audience
 from ..life_cycle import ANY_STATE
 from ..state import View, put
-from .book import Changes, Decided, Denied, change, decision, election_of, happens, organised_by
+from .book import Changes, Decided, Denied, change, decision, election_of, happens
 from .messages import Cause, Command, Id, SkippableEvent
 from .topic import Topic
 
@@ -18,11 +20,11 @@ TOPIC = Topic(findings={}, refusals={})
 
 
 class ChangeAudience(Command, frozen=True):
-    """`user` organises the election, or is an admin."""
+    """Any admin may send it in place of an `organiser`."""
 
     command: bytes
     election: bytes
-    user: bytes
+    organiser: bytes
     audience: Audience
 
     since = 11
@@ -30,25 +32,30 @@ class ChangeAudience(Command, frozen=True):
 
 @TOPIC.event(Cause.ORGANISER, ANY_STATE, correction=None, since=11)
 class AudienceChanged(SkippableEvent, frozen=True, kw_only=True):
+    """`admin` is there if an admin did it who does not organise the election."""
+
     election: Id
     audience: Audience
-    by: Id
+    admin: Id | UnsetType = UNSET
 
 
 @decision(
-    lambda cmd: [t.Role.place(cmd.user, "admin"), t.FamilyAudience.place(cmd.election), t.Round.place(cmd.election)]
+    lambda cmd: [t.Role.place(cmd.organiser, "admin")],
+    lambda cmd: [t.FamilyAudience.place(cmd.election), t.Round.place(cmd.election)],
 )
 def change_audience(view: View, cmd: ChangeAudience, now_us: int) -> Decided:
-    admin_role = view.get(t.Role, cmd.user, "admin")
-    is_admin = admin_role is not None and not admin_role.withdrawn_at
-    election = election_of(view, cmd.election) if is_admin else organised_by(view, cmd.election, cmd.user)
+    election, admin_role = election_of(view, cmd.election), view.get(t.Role, cmd.organiser, "admin")
+    is_organiser = election.is_organised_by(cmd.organiser)
+    if not is_organiser and (admin_role is None or admin_role.withdrawn_at):
+        raise Denied("NotOrganiser", "only the election's organisers and admins may do this")
     link = view.get(t.Round, cmd.election)
     if election.meeting not in (b"", cmd.election) or (link and link.first_round):
         raise Denied("MalformedCommand", "the audience belongs to its meeting or its first round")
     current = view.get(t.FamilyAudience, cmd.election) or t.FamilyAudience(cmd.election)
     if cmd.audience == current.audience:
         return Known(max(election.at, current.at))
-    return happens(AudienceChanged(command=cmd.command, election=cmd.election, audience=cmd.audience, by=cmd.user))
+    admin = UNSET if is_organiser else cmd.organiser
+    return happens(AudienceChanged(command=cmd.command, election=cmd.election, audience=cmd.audience, admin=admin))
 
 
 @change

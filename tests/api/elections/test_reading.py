@@ -47,7 +47,7 @@ async def test_an_election_for_everyone_is_shown_without_a_token_once_it_is_no_d
 
 async def test_strangers_find_only_what_is_listed_and_not_cancelled(town: Town) -> None:
     voter, stranger = await town.voter(), await town.voter()
-    by_link, listed, cancelled, for_accounts = held = [
+    by_link, listed, cancelled, _ = held = [
         await town.open_for([voter.account.email], audience=audience)
         for audience in ("everyone", "listed", "listed", "signed-in")
     ]
@@ -58,7 +58,7 @@ async def test_strangers_find_only_what_is_listed_and_not_cancelled(town: Town) 
         return {unb64(one["id"]) for one in (await town.ask("GET", "/api/elections", account)).json["elections"]}
 
     assert await found() & set(held) == {listed}
-    assert await found(stranger.account) & set(held) == {listed, for_accounts}
+    assert await found(stranger.account) & set(held) == {listed}
     assert await found(voter.account) >= set(held)
     for election in (by_link, listed):
         assert (await town.ask("GET", f"/api/elections/{b64(election)}/results")).status == 200
@@ -142,7 +142,7 @@ async def test_turnout_and_status_are_told_as_they_change(town: Town) -> None:
     path = f"/api/elections/{b64(election.id)}/events"
     events = stream(town, path, voter.account)
     assert await anext(events) == ("status", {"status": "open"})
-    assert (await town.ask("HEAD", path)).status == 200, "it needs no token"
+    assert (await town.ask("HEAD", path)).status == 401
     forged = await town.ask("GET", path, Authorization="Bearer x")
     assert (forged.status, forged.json["refusal"]) == (401, "InvalidToken")
     await town.vote(voter, election)
@@ -163,7 +163,7 @@ async def test_turnout_and_status_are_told_as_they_change(town: Town) -> None:
 async def test_a_user_has_few_streams_and_a_worker_that_is_told_to_end_lets_them_go_at_once(town: Town) -> None:
     node, (organiser, draft) = town.cluster.nodes[0], await new_organiser(town)
     path = f"/api/elections/{b64(draft)}/events"
-    hidden = await town.ask("GET", path)
+    hidden = await town.ask("GET", path, await town.account())
     assert (hidden.status, hidden.json["refusal"]) == (404, "UnknownElection"), "a draft is for its organiser"
     streams = [stream(town, path, organiser) for _ in range(LISTENERS_A_USER)]
     for one in streams:

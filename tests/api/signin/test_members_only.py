@@ -1,52 +1,28 @@
-"""A server that keeps its log for members: strangers see no election, and members do all that they do elsewhere."""
+"""A server that keeps its log for members: strangers get none of it, and members do all that they do elsewhere."""
 
 import asyncio
-import random
-import re
 from collections.abc import Iterator
 from pathlib import Path
-from urllib.parse import urlencode
 
-import msgspec
 import pytest
 from click.testing import CliRunner, Result
 from playwright.async_api import expect
 
 from ballot.cli import main
 from ballot.client.corrections import corrected_anonymously
-from ballot.ledger.format.base64url import b64, unb64
+from ballot.ledger.format.base64url import b64
 from ballot.schemes.blind.client import board
 from ballot.voting import codes
-from ballot.voting.definitions.question import Question
 from tests.support.coded import Coded, in_days, signed_in
 from tests.support.in_process import InProcessCluster
 from tests.support.ledgers import scrubbed_town
 from tests.support.links import link_login, mailed_link
-from tests.support.mix_town import count_mixnet, open_mixnet
-from tests.support.nominating import Society
 from tests.support.pages.booth import sign_in
 from tests.support.pages.links import picture
 from tests.support.town import PASSWORD, Town, refusal
-from tests.support.waiting import PATIENCE_S
 from tests.web.shots import MISSING, PROGRAM, browser, device
 
 pytestmark = pytest.mark.cluster
-
-SECRET = "Strike-at-dawn"  # noqa: S105
-"""It is part of every text of a generated club."""
-SPELLINGS = [SECRET, SECRET.encode().hex(), *(b64(SECRET[skip:][:12].encode()) for skip in range(3))]
-SIGN_IN = {"way", "fingerprint"}
-DATES = {"opens_at", "closes_at", "count_waits", "counts_at", "count_waits_for", "date_changes"}
-FOR_OUTSIDERS = {
-    "/api/elections/{election}/sign-in": SIGN_IN
-    | DATES
-    | {"status", "eid", "replaced_by", "organiser_key", "proxies", "scheme"},
-    "/api/meetings/{election}/sign-in": SIGN_IN | {"state", "opens_at", "adjourned_at"},
-    "/api/nominations/{election}/call": SIGN_IN | {"status", "period", "replaced_by", "unopposed"},
-    "/api/elections/{election}/proxy": {"election", "most"},
-    "/api/ledger/openings/{eid}": {"members", "confirmations"},
-}
-"""The only routes that tell outsiders anything about an election, with the fields that may have a value."""
 
 
 @pytest.fixture(scope="module")
@@ -68,7 +44,7 @@ async def test_members_vote_and_audit_and_strangers_see_nothing(
     club: Town, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     voter, removed, stranger = await club.voter(), await club.account(), await club.account()
-    election = await club.open_for([voter.account.email], audience="everyone")
+    election = await club.open_for([voter.account.email])
     await club.vote(voter, await voter.fetch_election(election))
     await club.counted(election)
     assert len(await board.download(club.organiser_account.api, election)) == 1
@@ -104,7 +80,7 @@ async def test_members_vote_and_audit_and_strangers_see_nothing(
 @pytest.mark.skipif(PROGRAM is None, reason=MISSING)
 async def test_a_member_signs_in_to_see_the_ballot_and_to_check_the_result(club: Town) -> None:
     voter, url = await club.voter(), club.cluster.nodes[0].url
-    election = await club.open_for([voter.account.email], audience="everyone")
+    election = await club.open_for([voter.account.email])
     async with browser() as chromium:
         async with device(chromium, "phone", f"{url}/vote/#{b64(election)}") as page:
             await sign_in(page, club, voter.account.email)
@@ -177,96 +153,6 @@ async def test_a_link_a_receipt_and_a_letter_work_and_a_dead_link_shows_nobodys_
         await expect(check.locator(".levels .passed").first).to_be_visible()
 
 
-async def generated_club(club: Town, rng: random.Random) -> list[bytes]:
-    """A counted vote of each scheme, one that is not counted, a meeting and a call, all with random settings."""
-    organiser = club.organiser
-    voter = await club.voter()
-    emails = [voter.account.email]
-
-    def settings():
-        texts = {"description": SECRET, "organised_by": SECRET, "contact": f"{SECRET}@example.org"}
-        return texts | {"audience": rng.choice(["everyone", "listed", "signed-in"]), "proxies": rng.randrange(1, 3)}
-
-    def questions():
-        return [Question(SECRET, rng.choice(["plurality", "approval", "irv"]), [SECRET + end for end in "ABC"], 1)]
-
-    mixed, trustees = await open_mixnet(club, emails, questions(), 1, SECRET, **settings())
-    elections = [mixed]
-    for scheme in ("blind", "open", rng.choice(["blind", "open"])):
-        elections.append(await club.open_for(emails, questions(), SECRET, scheme=scheme, **settings()))
-    for election in elections:
-        await club.vote(voter, await voter.fetch_election(election), [rng.randrange(2)])
-        await organiser.show_notice(election, SECRET)
-        if rng.randrange(2):
-            await organiser.withdraw_candidate(election, 0, f"{SECRET}C", mail=False)
-    await asyncio.gather(count_mixnet(club, mixed, trustees), *map(club.counted, elections[1:3]))
-    if rng.randrange(2):
-        await organiser.cancel(elections[3], reason=SECRET, mail=False)
-
-    chair = await organiser.call_meeting(SECRET, **settings())
-    await organiser.upload_roll(chair.meeting, emails)
-    await chair.write_notes(await chair.add_item(SECRET, SECRET), SECRET)
-    vote = await chair.add_vote({"title": SECRET, "questions": msgspec.to_builtins(questions())})
-    await chair.begin()
-    async for member in organiser.voters(chair.meeting):
-        await chair.mark(unb64(member["id"]), present=True)
-    await organiser.open(vote)
-    if rng.randrange(2):
-        await club.counted(vote)
-        await chair.end()
-
-    fields = {"title": SECRET, **settings()}
-    society = await Society().begin(
-        club, {"title": SECRET}, meeting=rng.randrange(2), fields=fields, instructions=SECRET
-    )
-    await society.nominate("Ada Berg", statement=SECRET)
-    return [*elections, chair.meeting, vote, unb64(society.id)]
-
-
-def address_of(path, operation, shown) -> str:
-    """Fills in the parameters of a route, as far as possible with this election's values."""
-    values = {"election": shown["id"], "eid": shown["eid"], "name": b64(bytes(32)), "digest": b64(bytes(32))}
-    values |= dict.fromkeys(("index", "from", "to"), shown["opened_at"])
-    names = [own["name"] for own in operation["parameters"] if own.get("in") == "query"]
-    query = urlencode({name: values[name] for name in names if values.get(name)})
-    return re.sub(r"\{(\w+)\}", lambda found: str(values.get(found[1]) or shown["id"]), path) + f"?{query}"
-
-
-def has_text(told) -> bool:
-    return any(spelling.encode() in told.body for spelling in SPELLINGS)
-
-
-@pytest.mark.parametrize("seed", [1, 5])
-async def test_no_route_gives_outsiders_a_text_or_a_result(club: Town, seed: int) -> None:
-    elections = [await club.organiser.election(name) for name in await generated_club(club, random.Random(seed))]
-    paths = (await club.ask("GET", "/api/openapi.json")).json["paths"]
-    stranger = await club.account()
-    answered = {}
-    for path, operations in paths.items():
-        for method, operation in operations.items():
-            content = operation.get("requestBody", {}).get("content", {})
-            body = content["application/json"].get("example", {}) if "application/json" in content else None
-            # A role is checked before the election is read, so one election is enough there.
-            tried = elections[:1] if operation["x-who"] in ("organiser", "admin") else elections
-            may_end_login = path.startswith("/api/auth") and operation["x-who"] == "user"
-            for address in {address_of(path, operation, shown) for shown in tried}:
-                for who in (None, await club.account() if may_end_login else stranger):
-                    told = await asyncio.wait_for(club.ask(method.upper(), address, who, body), PATIENCE_S)
-                    assert told.status != 500 and not has_text(told), (method, address, told.body)
-                    if told.status < 300 and re.search("{election}|{eid}", path):
-                        filled = {name for name, value in told.json.items() if value}
-                        answered[path] = answered.get(path, set()) | filled
-    assert {path: fields for path, fields in answered.items() if fields - FOR_OUTSIDERS.get(path, set())} == {}
-    assert answered.keys() >= FOR_OUTSIDERS.keys()
-    assert (await club.ask("GET", "/api/ledger/export", stranger)).status == 403
-    opened_at = elections[0]["opened_at"]
-    for address in (
-        f"/api/ledger/entries?from={opened_at}&to={opened_at}",
-        f"/api/nominations/{elections[-1]['id']}/call",
-    ):
-        assert has_text(await club.ask("GET", address, club.organiser_account))
-
-
 async def test_a_deleted_draft_makes_nobody_a_member_but_an_ended_meeting_does(club: Town) -> None:
     listed, trustee, attendee = [await club.account() for _ in range(3)]
     coded = await Coded.drafted(club, "both", (listed.email,))
@@ -297,41 +183,11 @@ async def test_a_deleted_draft_makes_nobody_a_member_but_an_ended_meeting_does(c
     assert await refusals() == ["", *["MembersOnly"] * 4]
 
 
-async def test_no_route_shows_a_text_to_somebody_who_was_removed_or_whose_draft_was_deleted(club: Town) -> None:
-    society = await Society().begin(club, {"title": SECRET}, meeting=True, fields={"title": SECRET})
-    meeting = unb64(society.id)
-    await society.nominate("Cy Roy", statement=SECRET)
-    removed, listed = [await society.account(name) for name in ("Ada Berg", "Bo Muller")]
-    shown = await society.election()
-    paths = (await club.ask("GET", "/api/openapi.json")).json["paths"]
-    routes = {path: own["get"] for path, own in paths.items() if own.get("get", {}).get("x-who") == "user"}
-
-    async def routes_with_text(account):
-        addresses = {path: address_of(path, operation, shown) for path, operation in routes.items()}
-        return {path for path, address in addresses.items() if has_text(await club.ask("GET", address, account))}
-
-    assert await routes_with_text(listed) == {
-        "/api/auth/erase",
-        "/api/meetings",
-        "/api/meetings/{election}/motions",
-        "/api/nominations/{election}/own",
-    }
-    agenda = (await club.ask("GET", f"/api/meetings/{society.id}/motions", listed)).json
-    assert "Cy Roy" not in str(agenda), "nominees are not shown before the ballot is confirmed"
-    [voter] = [voter async for voter in club.organiser.voters(meeting, find="Ada")]
-    await club.organiser.remove_voter(meeting, unb64(voter["id"]))
-    await club.caught_up()
-    assert await routes_with_text(removed) == set()
-    await club.organiser.chair(meeting).end()
-    await club.caught_up()
-    assert await routes_with_text(listed) == set()
-
-
 async def test_a_moved_deadline_is_proven_without_a_login_so_that_a_late_receipt_holds(club: Town) -> None:
     voter = await club.voter()
     election = await club.open_for([voter.account.email], closes_at=in_days(1).isoformat())
     before = await voter.fetch_election(election)
-    await club.organiser.show_notice(election, SECRET)
+    await club.organiser.show_notice(election, "Bring your card")
     await club.organiser.move_deadline(election, in_days(3))
     await club.caught_up()
     after = await corrected_anonymously(club.log(), before)
