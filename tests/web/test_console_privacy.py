@@ -17,25 +17,23 @@ PAGE = """
     globalThis.fetch = async (file) => new Response(readFileSync(file));
     const { api } = await import("./web/ui/api.mjs");
     const { speak } = await import("./web/ui/i18n.mjs");
-    await speak("en", ["drafts", "dashboard"]);
+    await speak("en", ["members", "dashboard"]);
 """
 
 
-def test_on_a_server_for_members_no_audience_promises_more_than_the_members():
+def test_the_server_decides_who_downloads_the_log_and_the_audience_who_opens_the_pages():
     public, for_members = node.evaluate(f"""{PAGE}
-        const {{ AUDIENCES }} = await import("./web/manage/draft/about.mjs");
-        const {{ audienceWords, readReaders }} = await import("./web/manage/draft/readers.mjs");
+        const {{ Readers }} = await import("./web/manage/parts/readers.mjs");
         for (const members_only of [false, true]) {{
           api.get = async () => ({{ members_only }});
-          await readReaders();
-          const words = AUDIENCES.map(audienceWords);
-          const texts = words.flatMap(({{ label, hint }}) => [label, hint]);
-          console.log(JSON.stringify(texts));
+          const readers = new Readers({{ election: {{ audience: "signed-in" }}, draft: {{ contact: "" }} }});
+          await readers.load();
+          console.log(JSON.stringify({{ pages: readers.pagesSentence(), log: readers.logSentence() }}));
         }}
     """)
-    assert public[0] == "Everybody who has the link"
-    assert not any("members" in text.lower() for text in public)
-    assert all("members" in text.lower() and " " in text for text in for_members)
+    assert public["pages"] == for_members["pages"] == "Only voters and officials can open its pages."
+    assert public["log"].startswith("Anybody on the internet can download")
+    assert for_members["log"][0].startswith("This site’s members")
 
 
 def test_taps_that_waited_for_the_network_are_not_sent_in_the_order_of_the_names():

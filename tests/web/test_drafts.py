@@ -170,25 +170,20 @@ async def test_two_chairs_edit_one_meeting(club: Club, console: Console) -> None
     ]
 
 
-async def test_dates_say_when_the_result_is_published_and_readers_for_whom(club, console):
+async def test_dates_say_when_the_result_is_announced(club, console):
     name = await club.draft()
     async with console.at(f"{name}/dates") as sue:
         page = sue.page
-        await expect(page.locator("#audience")).to_have_count(0)
         for answer, settings in {
-            "At a later time": (True, True, "listed"),
-            "When I announce it": (True, False, "signed-in"),
-            "After the close": (False, False, "everyone"),
+            "At a later time": (True, True),
+            "When I announce it": (True, False),
+            "After the close": (False, False),
         }.items():
-            await page.get_by_label("When is the result published?").select_option(label=answer)
-            await page.click("main .actions button.main")
-            await page.get_by_role("link", name="Readers").click()
-            await expect(page.locator("#audience")).to_be_focused()
-            await page.select_option("#audience", settings[2])
+            await page.get_by_label("When is the result announced?").select_option(label=answer)
             await page.click("main .actions button.main")
             await page.wait_for_selector(".summary")
             saved = await club.town.organiser.election(unb64(name))
-            assert (saved["count_waits"], bool(saved["counts_at"]), saved["audience"]) == settings
+            assert (saved["count_waits"], bool(saved["counts_at"])) == settings
             await sue.show(f"{name}/dates")
             await expect(page.locator("#publish option:checked")).to_have_text(answer)
 

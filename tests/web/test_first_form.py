@@ -5,7 +5,7 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import unb64
 from tests.stories.console import add_rule, changing, election_on, move, question, save
-from tests.stories.people import look, press, says
+from tests.stories.people import confirm, look, press, says
 from tests.support.drafting import Committee, contest
 from tests.support.page_modules import run_in_page
 from tests.support.pages.editor import PASTE
@@ -237,7 +237,7 @@ async def test_names_typed_as_candidates_become_closed_lists_in_french(pages):
 
 
 @pytest.mark.extended
-async def test_a_motion_keeps_its_majority_and_voters_when_the_readers_change(console):
+async def test_a_motion_keeps_its_majority_and_voters_when_it_is_published(console):
     async with console.at("new/start") as sue:
         page = sue.page
         await page.fill("#text-0", "Shall we change the statutes?")
@@ -245,12 +245,12 @@ async def test_a_motion_keeps_its_majority_and_voters_when_the_readers_change(co
         await page.fill("#roll", "ann@statutes.example")
         await look(page, "motion")
         await press(page, "Review")
-        await page.get_by_role("link", name="Readers").click()
-        await page.select_option("#audience", "listed")
-        await look(page, "audience")
-        await save(page)
-        await says(page, "1 voter", "Everybody, on the front page")
-        await look(page, "readers")
+        await press(page, "Change: Readers")
+        await confirm(page, "Publish")
+        await says(page, "Once it opens, anybody with the link can read it.")
+        await page.click(".headline a")
+        await page.wait_for_selector(".summary")
+        await says(page, "1 voter", "Once it opens, anybody with the link can read it.")
         [motion] = await questions_on(page, console.town)
     assert motion["rules"] == {"needs": ">=2/3"}
 

@@ -62,7 +62,7 @@ async def test_a_draft_without_candidates_offers_nominations_and_no_conclusion(c
     draft = {"title": "Class", "contests": [chair]}
     election = (await console.town.organiser_account.api.ask("POST", "/api/elections?unfinished=1", draft)).json()["id"]
     async with console.at(f"{election}/summary") as sue:
-        await expect(sue.page.locator(".summary")).to_contain_text("Anybody on the internet can read")
+        await expect(sue.page.locator(".summary")).to_contain_text("Anybody on the internet can download")
         await sue.page.get_by_role("link", name="Paper ballots").click()
         await expect(sue.page.locator("#on-paper input")).to_be_focused()
         await sue.show(f"{election}/nominations")

@@ -11,7 +11,7 @@ import { tidyContest } from "./tidy.mjs";
 /**
  * @import { Contest } from "./contest.mjs"
  * @typedef {{title: string, organised_by: string, contact: string, description: string, scheme: string,
- *   language: string, audience: string, late_voters: boolean, personal_links: boolean, paper: boolean, k: number,
+ *   language: string, late_voters: boolean, personal_links: boolean, paper: boolean, k: number,
  *   count_waits: boolean, counts_at: string | null, opens_at: string | null, closes_at: string | null,
  *   one_office: boolean, needs_quorum: boolean, time_zone: string, named?: boolean, contests: Contest[]}} Draft
  */
@@ -22,7 +22,6 @@ const TEXTS = ["title", "organised_by", "contact", "description"];
 const usualRules = () => ({
   scheme: DEFAULT_SCHEME,
   language: currentLanguage(),
-  audience: "everyone",
   late_voters: true,
   personal_links: true,
   paper: false,

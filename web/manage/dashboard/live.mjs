@@ -18,6 +18,7 @@ import { electionActions, screenTitle } from "../parts/frame.mjs";
 import { scheduleResultMail } from "../parts/invitations.mjs";
 import { Report } from "../parts/mail.mjs";
 import { awaitsTicks, hasEverybodyVoted, isPaused, isRunning, phaseOf } from "../parts/next.mjs";
+import { Readers } from "../parts/readers.mjs";
 import { Sharing } from "../parts/sharing.mjs";
 import { mayDraft } from "../parts/stages.mjs";
 import { takesTurns } from "../parts/trustee-keys.mjs";
@@ -33,7 +34,7 @@ import { Reminders } from "./reminders.mjs";
 /** @typedef {import("#api").Schemas["ElectionView"]} Election */
 
 /** No event tells what a colleague has corrected, or done toward the count. */
-const CORRECTED = ["opens_at", "closes_at", "notice", "withdrawn", "statements", "corrections"];
+const CORRECTED = ["opens_at", "closes_at", "notice", "withdrawn", "statements", "corrections", "audience"];
 const POLLED = [...CORRECTED, "awaits_paper", "count_waits_for", "after_restore", "pause", "backup_until"];
 
 /** @param {Election} election */
@@ -56,6 +57,7 @@ export class Screen extends Component {
   corrections = new Corrections(this.desk);
   deadline = new Deadline(this.desk);
   sharing = new Sharing(this.desk);
+  readers = new Readers(this.desk);
 
   async load() {
     const { status, cast } = this.desk.election;
@@ -148,7 +150,7 @@ export class Screen extends Component {
         <div class="side stack">${this.#actions()}</div>
         ${report === nothing ? nothing : html`<section class="panel"><div>${report}</div></section>`}
       </div>
-      ${correctionList(election.corrections)}
+      ${correctionList(election.corrections)} ${this.readers.dialogView()}
       ${election.replaces ? html`<p class="under"><a href="#${election.replaces}/live">${t("reissue.original")}</a></p>` : nothing}
     </div>`;
   }
@@ -159,7 +161,8 @@ export class Screen extends Component {
       views.some((view) => view !== nothing) ? html`<div class="panel next">${views}</div>` : nothing;
     return html`${panel([this.#unprinted ? lettersStep(this.desk, this.#unprinted) : nothing, this.#nextStep(), this.#beforeTheStart()])}
       ${panel([this.reminders.view(), this.corrections.view(), this.deadline.view()])}
-      ${panel([this.#link()])} ${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(this.desk)] })}`;
+      ${panel([this.#link()])} ${this.readers.panel()}
+      ${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(this.desk)] })}`;
   }
 
   /** How many letters wait to be printed. If a member has used a code, they were printed in another browser. */

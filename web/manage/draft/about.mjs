@@ -1,23 +1,14 @@
-// What the vote is called, who asks for it, and who sees its result.
+// What the vote is called, and who asks for it.
 
 import { button, field } from "../../ui/components.mjs";
 import { LANGUAGES, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../parts/component.mjs";
 import { submitting } from "../parts/form.mjs";
-import { NEW, readRoute } from "../parts/route.mjs";
+import { NEW } from "../parts/route.mjs";
 import { deleting } from "./deleting.mjs";
-import { audienceWords, readReaders } from "./readers.mjs";
 
 export class Screen extends Component {
-  load() {
-    return readReaders();
-  }
-
-  onShown() {
-    if (readRoute(location.hash).part === "audience") document.getElementById("audience")?.focus();
-  }
-
   view() {
     const { desk } = this;
     const { id } = desk.election;
@@ -26,7 +17,7 @@ export class Screen extends Component {
       <form class="card" novalidate @submit=${submitting(() => this.#next())}>
         ${textField(desk, "title")} ${textField(desk, "organised_by")} ${textField(desk, "contact")}
         ${textField(desk, "description", { lines: true, maxlength: 5000 })}
-        ${languageField(desk)} ${audienceField(desk)} ${desk.problems()}
+        ${languageField(desk)} ${desk.problems()}
         <div class="actions">${button(t("save"), { kind: "main", type: "submit" })}</div>
       </form>
       ${id === NEW ? deleting(desk) : nothing}
@@ -47,14 +38,6 @@ export function textField(form, name, more = {}) {
   const [label, hint, value] = [t(`about.${name}`), t(`about.${name}.hint`), form.draft[name]];
   const onInput = (typed) => form.type({ [name]: typed });
   return field({ name, label, hint, value, maxlength: 200, error: form.errorAt(name), onInput, ...more });
-}
-
-export const AUDIENCES = ["everyone", "listed", "signed-in"];
-
-/** @param {Form} form */
-export function audienceField(form) {
-  const options = AUDIENCES.map((name) => [name, audienceWords(name).label]);
-  return textField(form, "audience", { hint: audienceWords(form.draft.audience).hint, options });
 }
 
 /** @param {Form} form */

@@ -41,7 +41,8 @@ function read(text) {
       fault ? t(`file.json.${fault.cause}`, { line: String(fault.line), text: fault.text }) : t("file.wrong"),
     );
   }
-  const { trustees = [], ...fields } = found ?? {};
+  // No file publishes a vote, because the console asks before it does that.
+  const { trustees = [], audience: _, ...fields } = found ?? {};
   const areNamed = Array.isArray(trustees) && trustees.every((trustee) => trustee?.name && trustee.email);
   if (typeof fields.title !== "string" || !Array.isArray(fields.questions ?? fields.contests) || !areNamed)
     throw new Stopped(t("file.wrong"));

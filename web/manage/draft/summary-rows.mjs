@@ -19,8 +19,8 @@ import { holdsTheOnlyKey, waitsForPapers } from "../parts/next.mjs";
  * @import { Contest } from "../contests/contest.mjs"
  * @import { Desk, Election } from "../desk.mjs"
  * @import { Step } from "../parts/next.mjs"
- * @typedef {{screen?: string, label: string, text: unknown, action?: string}} Row One that cannot be changed has no
- *   `screen`. Its link says `action`, or else "Change".
+ * @typedef {{screen?: string, label: string, text: unknown, action?: string, control?: unknown}} Row Its link leads to
+ *   `screen`, and says `action` or else "Change". A row without a screen may have a `control` in that place.
  */
 
 /** Its text, any special majority or lists, and who is left in a further round. @param {Contest} contest @param {boolean} isFurtherRound */
@@ -107,12 +107,13 @@ export const changeLink = (desk, screen, name, action = "") =>
 /** @param {Desk} desk @param {Row[]} rows @param {Step[]} faults What is missing. Each is shown in the row of its screen. */
 export function summaryRows(desk, rows, faults) {
   /** @param {Row} row */
-  const line = ({ screen, label, text, action }) => {
+  const line = ({ screen, label, text, action, control = nothing }) => {
     const fault = faults.find((step) => step.screen === screen);
     const content = fault
       ? html`<span class="tag warn">${t("summary.missing")}</span> ${t(fault.key, fault.values)}`
       : text;
-    return html`<div><dt>${label}</dt><dd>${content}</dd>${screen ? html`<dd>${changeLink(desk, screen, label, action)}</dd>` : nothing}</div>`;
+    const link = screen ? changeLink(desk, screen, label, action) : control;
+    return html`<div><dt>${label}</dt><dd>${content}</dd>${link === nothing ? nothing : html`<dd>${link}</dd>`}</div>`;
   };
   return html`<dl class="card summary">${rows.map(line)}</dl>`;
 }

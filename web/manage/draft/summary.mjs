@@ -8,12 +8,13 @@ import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../parts/component.mjs";
 import { forgetList, isCarried, keptList } from "../parts/keep.mjs";
 import { lacksCandidates, missing, needsNoVote } from "../parts/next.mjs";
+import { Readers } from "../parts/readers.mjs";
 import { address, NEW } from "../parts/route.mjs";
 import { mayDraft } from "../parts/stages.mjs";
 import { UnsentList } from "../roll/unsent-list.mjs";
 import { deletingItem } from "./deleting.mjs";
 import { fileWarnings } from "./file-warnings.mjs";
-import { readersRow, readReaders } from "./readers.mjs";
+import { readersRow } from "./readers.mjs";
 import { enrol } from "./sending.mjs";
 import {
   changeLink,
@@ -30,6 +31,7 @@ export class Screen extends Component {
   isAlone = true;
   /** A correction shows its contests on this page. @type {import("./unfolded-contests.mjs").UnfoldedContests | undefined} */
   #contests;
+  #readers = new Readers(this.desk);
 
   async load() {
     const { desk } = this;
@@ -42,7 +44,7 @@ export class Screen extends Component {
     } else {
       await this.#enrolCarriedList().catch(desk.report);
     }
-    await readReaders();
+    await this.#readers.load();
   }
 
   /** What keeps it from being saved can be mended on the screen that this leads to. */
@@ -73,7 +75,7 @@ export class Screen extends Component {
     return html`<div class="list draft-summary">
       ${desk.isCorrecting ? nothing : backLink("#", t("manage.elections"))}
       <div class="headline"><h1>${title}</h1>${desk.isCorrecting ? nothing : changeLink(desk, "about", t("stage.about"))}</div>
-      ${this.#contests?.form() ?? this.#ofSavedDraft()}
+      ${this.#contests?.form() ?? this.#ofSavedDraft()} ${this.#readers.dialogView()}
     </div>`;
   }
 
@@ -98,7 +100,8 @@ export class Screen extends Component {
   #rows() {
     const { desk } = this;
     const { election, draft } = desk;
-    const common = [votersRow(desk), datesRow(desk), secrecyRow(desk), readersRow(draft, election), documentsRow(desk)];
+    const readers = readersRow(this.#readers, draft.contests);
+    const common = [votersRow(desk), datesRow(desk), secrecyRow(desk), readers, documentsRow(desk)];
     if (desk.isCorrecting) {
       const name = { screen: "about", label: t("stage.about"), text: asWritten(draft.title) };
       return summaryRows(desk, [name, ...common], []);

@@ -7,8 +7,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { typedAmount, typedShare } from "../contests/amounts.mjs";
 import { blank, bodyOf, changes } from "../contests/draft.mjs";
-import { audienceField, languageField, textField } from "../draft/about.mjs";
-import { readReaders } from "../draft/readers.mjs";
+import { languageField, textField } from "../draft/about.mjs";
 import { checkbox, menu } from "../parts/choices.mjs";
 import { fromField, isSkipped, toField } from "../parts/clock.mjs";
 import { Form } from "../parts/form.mjs";
@@ -40,8 +39,6 @@ export class Screen {
     this.form = new Form(desk, "", id, { ...draft, ...details, ...places, quorum: String(quorum ?? ""), quorum_by });
   }
 
-  load = readReaders;
-
   get draft() {
     return this.desk.draft ?? this.form.values;
   }
@@ -67,11 +64,7 @@ export class Screen {
     const [place, ...officers] = DETAILS.map((name) =>
       form.field(name, { label: t(`agenda.${name}`), maxlength: 200 }),
     );
-    const options = [
-      textField(this, "description", { lines: true, maxlength: 5000 }),
-      audienceField(this),
-      languageField(this),
-    ];
+    const options = [textField(this, "description", { lines: true, maxlength: 5000 }), languageField(this)];
     const content = html`<div class="card">
       ${textField(this, "title", { label: t("chair.title"), hint: t("chair.title.hint") })} ${date} ${place}
       ${this.#laterPlaces()} ${this.#quorum()}

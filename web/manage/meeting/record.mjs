@@ -16,6 +16,7 @@ import { checkbox } from "../parts/choices.mjs";
 import { Component } from "../parts/component.mjs";
 import { screenTitle } from "../parts/frame.mjs";
 import { isAllUnopposed } from "../parts/next.mjs";
+import { Readers } from "../parts/readers.mjs";
 import { WithoutVote } from "../result/without-vote.mjs";
 import { saveRoll } from "../roll/roll-file.mjs";
 import { Notes } from "./notes.mjs";
@@ -63,6 +64,7 @@ function withByElection(row, byElections) {
 export class Screen extends Component {
   /** @type {Record | null} */
   #record = null;
+  #readers = new Readers(this.desk);
   notes = new Notes(this.desk);
   minutes = new Minutes(this.desk, this.notes);
   withoutVote = new WithoutVote(this.desk, () => this.minutes.refreshSoon());
@@ -115,10 +117,10 @@ export class Screen extends Component {
               ${checkbox("people", t("agenda.minutes.people"), minutes.attendance ?? attended <= LISTED, listPeople)}
               ${button(t("results.print"), { kind: "main", onClick: minutes.print })}
             </div>
-            ${reuseButton(desk)} ${this.#menu(record)}
+            ${this.#readers.panel()} ${reuseButton(desk)} ${this.#menu(record)}
           </div>
         </div>
-        ${minutes.remarks.dialogView(votes)}
+        ${minutes.remarks.dialogView(votes)} ${this.#readers.dialogView()}
       </div>
       ${minutes.view()}
     `;

@@ -7,11 +7,12 @@ import { menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { deletingItem } from "../draft/deleting.mjs";
-import { readersRow, readReaders } from "../draft/readers.mjs";
+import { readersRow } from "../draft/readers.mjs";
 import { documentsRow, secrecyRow, summaryRows, votersRow } from "../draft/summary-rows.mjs";
 import { Component } from "../parts/component.mjs";
 import { keptList } from "../parts/keep.mjs";
 import { Report } from "../parts/mail.mjs";
+import { Readers } from "../parts/readers.mjs";
 import { meetingScreens } from "../parts/tabs.mjs";
 import { readProxies } from "../roll/proxy-list.mjs";
 import { WeightClasses } from "../roll/weight-classes.mjs";
@@ -35,6 +36,7 @@ export class Screen extends Component {
   mail = new Report(this.desk);
   obstacles = new Obstacles(this.desk);
   classes = new WeightClasses(this.desk);
+  #readers = new Readers(this.desk);
   /** Whether the members have codes, and none of them an email address. */
   #hasOnlyLetters = false;
   /** @type {Schemas["CommitteeProxyList"] | null} */
@@ -42,7 +44,7 @@ export class Screen extends Component {
 
   async load() {
     await Promise.all([
-      readReaders(),
+      this.#readers.load(),
       readProxies(this.desk).then((list) => (this.#proxies = list)),
       this.#has("invite") && this.mail.load(),
       this.#isPlanning && this.obstacles.load(),
@@ -90,7 +92,7 @@ export class Screen extends Component {
     return html`${unfinishedCopyNotes()}${desk.problems()}<div class="draft-summary with-side">
       <div>${copyTasksView(desk)}${summaryRows(desk, rows, faults)}</div>
       <div class="side stack">${this.#isPlanning ? this.#nextStep(faults) : reuseButton(desk)} ${this.#menu(rows)}</div>
-    </div>`;
+    </div>${this.#readers.dialogView()}`;
   }
 
   /** @returns {Step[]} */
@@ -112,7 +114,7 @@ export class Screen extends Component {
     if (this.#hasOnlyLetters) rows.push(letters);
     if (this.#mayChange || this.#proxies) rows.push(proxiesRow(desk, this.#proxies));
     const contests = this.#meeting.votes.flatMap(({ questions }) => questions);
-    const readers = { ...readersRow({ ...desk.draft, contests }), screen: "meeting" };
+    const readers = readersRow(this.#readers, contests);
     rows.push(this.#dateRow(), this.#quorumRow(), this.#secrecyRow(), readers, documentsRow(desk));
     if (this.#canMail) {
       const text = this.#invitations

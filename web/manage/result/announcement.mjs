@@ -10,6 +10,7 @@ import { questionResult, storiesOf, summary, uncertaintyNotice, uncertaintyText 
 import { button } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { isPublished, Readers } from "../parts/readers.mjs";
 import { Sharing } from "../parts/sharing.mjs";
 
 /**
@@ -32,6 +33,7 @@ export class Announcement {
     this.minutes = minutes;
     this.refresh = refresh;
     this.sharing = new Sharing(desk);
+    this.readers = new Readers(desk);
     // The sheet cannot be put away once it is printed, because phones report that too early.
     minutes.onPrint = () => (this.#qr = null);
   }
@@ -63,7 +65,14 @@ export class Announcement {
       ${outcome ? html`<p class="soft" role="status">${outcome}</p>` : nothing}
       ${this.#needsSheet ? button(t("results.sheet"), { onClick: this.#print }) : nothing}
       ${this.sharing.view(write, { share: t("results.share"), copy: t("results.copy") })}
-    </div>`;
+      ${this.#readersNote(results)}
+    </div>${this.readers.dialogView()}`;
+  }
+
+  /** Says who can open the link in the text and on the sheet. @param {Results} results */
+  #readersNote(results) {
+    if (isPublished(this.desk.election)) return this.readers.view();
+    return this.#link(results) ? this.readers.view(t("readers.link")) : nothing;
   }
 
   #print = async () => {
@@ -82,7 +91,8 @@ export class Announcement {
     const positions = positionsOf(results);
     const stories = results.tally ? storiesOf(results) : [];
     const [turnout] = stories.flatMap(({ statements }) => only(statements, "turnout"));
-    const details = html`${this.#qr.qrCode(link, link)}<p>${t("results.sheet.link")}<br /><span translate="no">${link}</span></p>`;
+    const caption = t(isPublished(election) ? "results.sheet.link" : "results.sheet.link.voters");
+    const details = html`${this.#qr.qrCode(link, link)}<p>${caption}<br /><span translate="no">${link}</span></p>`;
     return html`<section class="result-sheet">
       <header><bdi>${election.organised_by || branding.name}</bdi>${logo()}</header>
       <h1>${t("results.of", { title: election.title })}</h1>

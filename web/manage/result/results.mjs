@@ -17,6 +17,7 @@ import { Dialog } from "../parts/dialog.mjs";
 import { eventsOf } from "../parts/events.mjs";
 import { electionActions } from "../parts/frame.mjs";
 import { Report } from "../parts/mail.mjs";
+import { Readers } from "../parts/readers.mjs";
 import { namedVotesOf, whoVotedHow } from "../questions/naming.mjs";
 import { Announcement } from "./announcement.mjs";
 import { leavesSeatOpen } from "./copy.mjs";
@@ -46,6 +47,7 @@ export class Screen extends Component {
   #verdicts = new Verdicts(this.desk);
   #minutes = new Minutes(this.desk);
   #announcement = new Announcement(this.desk, this.#mail, this.#minutes, () => this.#followDecision());
+  #readers = new Readers(this.desk);
   #downloads = new Downloads(this.desk);
   #givingUp = new GivingUp(this.desk);
   #rulings = new Rulings(this.desk, () => this.#read().then(() => this.#minutes.refreshSoon()));
@@ -152,8 +154,10 @@ export class Screen extends Component {
         ${lostKeys(desk.election)} ${waitingView(desk)} ${correctionList(desk.election.corrections)}
         ${this.#givingUp.view()} ${desk.problems()}
       </div>
-      <div class="side stack">${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(desk)] })}</div>
-    </div>`;
+      <div class="side stack">
+        ${this.#readers.panel()} ${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(desk)] })}
+      </div>
+    </div>${this.#readers.dialogView()}`;
   }
 
   get #isTold() {

@@ -1,5 +1,5 @@
 // @ts-check
-// Opens a draft and invites its voters. A vote from the short form is recorded only now, with its list.
+// Opens a draft and invites its voters. A vote from the short form is recorded only now, or when it is published.
 
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { labelOf } from "../../lists/members.mjs";
@@ -188,7 +188,7 @@ export class Opening extends Component {
     const { desk } = this;
     const isAllByMail = this.#isAllByMail;
     const size = this.#voterCount;
-    const shown = await this.#record();
+    const shown = await this.record();
     const current = await api.get(`/api/elections/${shown.id}?consistency=linearizable`);
     const list = await this.#enrolList(current);
     if (list.isRefused) return address(shown.id, "voters");
@@ -204,7 +204,7 @@ export class Opening extends Component {
   }
 
   /** Returns the draft that was shown, with what was chosen here. It takes over nobody else's changes. */
-  async #record() {
+  async record() {
     const { desk } = this;
     const { election } = desk;
     const screen = location.hash;

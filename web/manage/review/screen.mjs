@@ -9,12 +9,13 @@ import { html, nothing, replaceHash } from "../../ui/page.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
 import { firstFault } from "../contests/checks.mjs";
 import { unelectableNotice } from "../contests/unelectable.mjs";
-import { readersRow, readReaders } from "../draft/readers.mjs";
+import { readersRow } from "../draft/readers.mjs";
 import { changeLink, datesRow } from "../draft/summary-rows.mjs";
 import { checkbox } from "../parts/choices.mjs";
 import { closesFarAway, yearOf } from "../parts/clock.mjs";
 import { Component } from "../parts/component.mjs";
 import { submitting } from "../parts/form.mjs";
+import { Readers } from "../parts/readers.mjs";
 import { NEW } from "../parts/route.mjs";
 import { UnsentList } from "../roll/unsent-list.mjs";
 import { obstacleIn } from "../simple/obstacle.mjs";
@@ -52,6 +53,7 @@ export class Screen extends Component {
   invitation = new Invitation(this.desk, this.sending);
   secrecy = new Secrecy(this.desk, this.sending);
   trial = new Trial(this.desk);
+  readers = new Readers(this.desk, () => /** @type {Opening} */ (this.sending).record());
 
   async load() {
     const { desk } = this;
@@ -66,7 +68,7 @@ export class Screen extends Component {
       }
     }
     await desk.settle(); // A reload may have left the organisation's name unsaved.
-    await Promise.all([this.sending.load(), this.warnings?.load(), readReaders()]);
+    await Promise.all([this.sending.load(), this.warnings?.load(), this.readers.load()]);
     if (desk.isCorrecting) this.#originalElectorate = await api.get(`${desk.path}/registrars`);
     await this.#read();
     if (desk.isStored) this.#watch(); // Last, because nothing ends a screen that failed to load.
@@ -141,7 +143,7 @@ export class Screen extends Component {
         </div>
         ${this.#lastStep(obstacle)}
       </form>
-      ${review ? this.trial.dialog(review.questions) : nothing}
+      ${review ? this.trial.dialog(review.questions) : nothing} ${this.readers.dialogView()}
     </div>`;
   }
 
@@ -156,17 +158,13 @@ export class Screen extends Component {
   #facts() {
     const { desk, secrecy } = this;
     const dates = datesRow(desk);
-    const readers = readersRow(desk.draft, desk.election);
+    const readers = readersRow(this.readers, desk.draft.contests);
     const voters = html`${this.sending.voters()}<div>${electorateSentences(desk.draft, this.#electorate)}</div>`;
     const rows = [
       [t("stage.voters"), voters, this.#changeLink("voters", t("stage.voters"))],
       [dates.label, dates.text, this.#changeLink("dates", dates.label)],
       [t("summary.secrecy"), secrecy.text(), secrecy.link()],
-      [
-        readers.label,
-        readers.text,
-        readers.screen && !this.#isOpened ? changeLink(desk, readers.screen, readers.label) : nothing,
-      ],
+      [readers.label, readers.text, readers.control ?? nothing],
     ];
     const lines = rows.map(
       ([term, text, link]) =>

@@ -122,7 +122,6 @@ export class Trial extends Component {
       opens_at: null,
       k: 0,
       scheme: isNamed(draft) ? NAMED_SCHEME : DEFAULT_SCHEME,
-      audience: "signed-in",
     });
     await api.post(`/api/elections/${id}/roll`, { voters: emails.map((email) => ({ email })) });
     await api.post(`/api/elections/${id}/open`, {});
