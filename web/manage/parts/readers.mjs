@@ -126,10 +126,11 @@ export class Readers {
     const { election } = this.desk;
     const family = election.meeting ? "votes" : "rounds";
     const subjects = ["texts", "ballots", "contact", "documents", family, "original"];
-    const start = election.meeting ? "readers.start.meeting" : awaitsOpening(election) && "readers.start.draft";
+    const draftKind = election.first_round ? "round" : "draft";
+    const start = election.meeting ? "meeting" : awaitsOpening(election) && draftKind;
     return html`<p><strong>${t("readers.public")}</strong></p>
       <ul>${subjects.map((subject) => html`<li>${t(`readers.public.${subject}`)}</li>`)}</ul>
-      ${start ? html`<p>${t(start)}</p>` : nothing}`;
+      ${start ? html`<p>${t(`readers.start.${start}`)}</p>` : nothing}`;
   }
 
   async #save() {
