@@ -120,14 +120,13 @@ class Club:
         await expect(page.get_by_role("link", name="New vote")).to_have_count(0)
         assert SUCCESSOR in await self.mail(admin, f"{SECRETARY} has handed")
 
-    async def her_successor_finds_everything(self, running: str) -> None:
+    async def her_successor_finds_everything(self) -> None:
         async with Person(self.stage, SUCCESSOR).sitting("laptop", f"{self.stage.url}/manage/") as page:
             await says(page, MEANT, NEXT)
             await expect(page.get_by_text(TYPO)).to_have_count(0)
             await look(page, "successor")
             await page.get_by_role("link", name="New vote").click()
             await expect(page.get_by_role("button", name="The same people as last time (7)")).to_be_visible()
-        assert (await self.town.organiser.election(unb64(running)))["current_contact"] == SUCCESSOR
 
 
 async def test_the_sports_clubs_year(stage: Stage) -> None:
@@ -150,5 +149,6 @@ async def test_the_sports_clubs_year(stage: Stage) -> None:
         await page.go_back()
         await club.she_hands_everything_over(page, admin.email)
     await club.mail(SUCCESSOR, "over to you")
-    await club.her_successor_finds_everything(running)
+    await club.her_successor_finds_everything()
+    assert (await admin.api.ask("GET", f"/api/elections/{running}")).json()["current_contact"] == SUCCESSOR
     await stage.audited()

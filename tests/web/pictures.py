@@ -181,7 +181,9 @@ async def take_meeting(stage: Stage, page: Page) -> None:
             if count == 3:
                 await page.screenshot(path=FOLDER / "room.png")
         await press(page, "Close the vote")
-    async with device(stage.chromium, "desktop", f"{stage.url}/meeting/screen/#{meeting}", viewport=LAPTOP) as wall:
+    member = Person(stage, address_of(next(iter(ANSWERS))))
+    async with member.sitting("projector", f"{stage.url}/meeting/screen/#{meeting}") as wall:
+        await wall.set_viewport_size(LAPTOP)
         await wall.wait_for_selector(".winner")
         await wall.mouse.move(0, LAPTOP["height"] - 1)  # At the top edge it would show the header.
         await wall.screenshot(path=FOLDER / "projector.png")

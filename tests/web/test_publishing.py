@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 UNPUBLISHED = "Only voters and officials can open its pages."
 BY_LINK = "Published: anybody with the link can read it."
-LOG = "Anybody on the internet can download this site’s record"
+LOG = "Anybody on the internet can download"
 DIALOG = "dialog#readers[open]"
 
 

@@ -81,8 +81,10 @@ class Choir:
             await self.look(page, "sent")
             await choose_from_menu(page, "menu", "Your account")
             await page.get_by_label("This is my own device").check()
-        closes = (await self.town.organiser.election(unb64(self.id)))["closes_at"]
-        assert datetime.fromisoformat(closes).astimezone(ZoneInfo(ZONE)).weekday() == FRIDAY
+        admin = await self.town.admin()
+        election = (await admin.api.ask("GET", f"/api/elections/{self.id}")).json()
+        assert election["audience"] == "signed-in"
+        assert datetime.fromisoformat(election["closes_at"]).astimezone(ZoneInfo(ZONE)).weekday() == FRIDAY
         assert sorted(letter["To"].addresses[0].addr_spec for letter in self.town.letters(QUESTION)) == sorted(SINGERS)
         assert len(self.town.letters(to=SECRETARY)) == 1, "she needed no code"
         return effort
