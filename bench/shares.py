@@ -16,7 +16,7 @@ from ballot.lists.members import RollMember
 from ballot.local.cluster import Cluster
 from ballot.schemes.blind.projections.registrar_keys import BITS, RegistrarKey, store
 from bench.report import show
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 from tests.world.keys import quick_key
 
 
@@ -38,7 +38,7 @@ async def measure(town: Town, weights: int) -> dict[str, float]:
 @click.option("--weights", default=500, show_default=True, type=click.IntRange(1, 700), help="Different weights.")
 def main(weights: int) -> None:
     """Time the opening of an election with many different weights."""
-    town = Town(Cluster.temporary(nodes=3))
+    town = Town(Cluster.temporary(nodes=3, settings=PUBLIC))
     try:
         town.start()
         figures = town.run(measure(town, weights))

@@ -18,7 +18,7 @@ import click
 from ballot.client.api import Refused
 from ballot.local.cluster import Cluster
 from bench.report import show
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 
 JSON = {"Content-Type": "application/json"}
 ASKED = {"login": {"password": "a wrong one"}, "password/forgot": {}, "register": {"password": "a stranger's own"}}
@@ -64,7 +64,7 @@ def slower(these: Sequence[float], those: Sequence[float]) -> float:
 def main(people: int, each: int) -> None:
     """Time the answers about addresses that have an account, and about others."""
     # One client guesses hundreds of passwords here, which the limit is there to prevent.
-    town = Town(Cluster.temporary(nodes=1, settings={"BALLOT_AUTH_PER_CLIENT": "0"}))
+    town = Town(Cluster.temporary(nodes=1, settings=PUBLIC | {"BALLOT_AUTH_PER_CLIENT": "0"}))
     try:
         town.start()
         found = town.run(run(town, people, each))

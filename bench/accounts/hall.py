@@ -21,6 +21,7 @@ from ballot.local.ports import free_port
 from ballot.voting.definitions.question import Question
 from bench import smtp
 from bench.report import Row, show
+from tests.support.town import PUBLIC
 
 ORGANISER = "chair@example.org"
 PATIENCE_S = 120.0
@@ -73,7 +74,7 @@ def main(people: int) -> None:
     logging.getLogger("ballot.client").setLevel(logging.ERROR)  # Or each is told that the network is crowded.
     port = free_port()
     mail = {"BALLOT_MAILBOX": "", "BALLOT_SMTP_URL": f"smtp+plain://127.0.0.1:{port}"}
-    cluster = Cluster.temporary(nodes=1, settings=mail)
+    cluster = Cluster.temporary(nodes=1, settings=PUBLIC | mail)
     try:
         cluster.start()
         rows = asyncio.run(run(cluster, port, people))

@@ -12,7 +12,7 @@ from ballot.projections.db.private import PrivateReader
 from bench.audit.keys import QuickKey
 from bench.audit.voters import QUESTIONS, Booth
 from bench.processes import cpu_s
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 
 
 async def booth_of(settings: Settings, opened: int) -> Booth:
@@ -26,7 +26,7 @@ async def booth_of(settings: Settings, opened: int) -> Booth:
 class Nodes:
     def __init__(self, workers: int = 1) -> None:
         # A warning for every ballot would be measured too; what a node logs by default stays.
-        self.cluster = Cluster.temporary(workers=workers)
+        self.cluster = Cluster.temporary(workers=workers, settings=PUBLIC)
         self.town = Town(self.cluster)
 
     def start(self) -> None:

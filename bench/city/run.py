@@ -31,6 +31,7 @@ from bench import smtp
 from bench.primes import make_pairs
 from bench.processes import memory_mib, with_children
 from tests.support.held import leaders, logged
+from tests.support.town import PUBLIC
 
 from .precinct import Citizen, Orders, Polled, address_of, run_precinct
 
@@ -91,6 +92,7 @@ class Town:
         self.cluster = Cluster.temporary(
             settings={
                 "BALLOT_HELD_MS": os.environ.get("BALLOT_HELD_MS", "0"),
+                **PUBLIC,
                 **sparing,
                 **mail,
             }

@@ -11,7 +11,7 @@ import click
 from ballot.local.cluster import Cluster
 from bench import goals
 from bench.report import Row, show
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 
 from .making import by_command, in_a_browser
 from .voting import beside_mail
@@ -19,7 +19,7 @@ from .voting import beside_mail
 
 @contextmanager
 def running(nodes: int) -> Iterator[Town]:
-    town = Town(Cluster.temporary(nodes=nodes))
+    town = Town(Cluster.temporary(nodes=nodes, settings=PUBLIC))
     try:
         town.start()
         yield town

@@ -22,6 +22,7 @@ from ballot.local.ports import free_port
 from bench import goals, smtp
 from bench.mail.__main__ import ORGANISER, QUESTION, Mailboxes
 from bench.report import Row, show
+from tests.support.town import PUBLIC
 
 ROUNDS = 5
 FIGURES: dict[str, Callable[[list[float]], float]] = {"p50, s": statistics.median, "slowest, s": max}
@@ -80,7 +81,7 @@ def main(voters: int, rate: int, check: bool) -> None:
     """Time the console's pages during a mailing."""
     port = free_port()
     mail = {"BALLOT_MAILBOX": "", "BALLOT_SMTP_URL": f"smtp+plain://127.0.0.1:{port}", "BALLOT_MAIL_RATE": f"{rate}/s"}
-    cluster = Cluster.temporary(nodes=1, workers=2, settings=mail)
+    cluster = Cluster.temporary(nodes=1, workers=2, settings=PUBLIC | mail)
     try:
         cluster.start()
         rows = asyncio.run(run(cluster, port, voters))

@@ -21,6 +21,7 @@ from ballot.local.ports import free_port
 from ballot.voting.definitions.question import Question
 from bench import smtp
 from bench.report import Row, show
+from tests.support.town import PUBLIC
 
 RATE, CODES_A_SECOND = 14, 1
 ORGANISER = "organiser@example.org"
@@ -86,7 +87,7 @@ def main(voters: int) -> None:
     for name, rate in (("rate is set", f"{RATE}/s"), ("rate is found out", "")):
         port = free_port()
         mail = {"BALLOT_MAILBOX": "", "BALLOT_SMTP_URL": f"smtp+plain://127.0.0.1:{port}", "BALLOT_MAIL_RATE": rate}
-        cluster = Cluster.temporary(nodes=1, workers=2, settings=mail)
+        cluster = Cluster.temporary(nodes=1, workers=2, settings=PUBLIC | mail)
         try:
             cluster.start()
             rows.append({"": name, **asyncio.run(run(cluster, port, voters))})

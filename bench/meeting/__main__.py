@@ -28,7 +28,7 @@ from bench.meeting.hall import hold
 from bench.primes import make_key, make_pairs
 from bench.report import show
 from tests.support.hosting import ADMIN, NAME, outside_world, resolve_here
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 
 PATIENCE_S = 300.0
 
@@ -55,7 +55,8 @@ class BrowserConnections(Connections):
 
 
 def on_three_nodes(keys: Sequence[RSAPrivateKey], scheme: str, *, kill_leader: bool) -> dict[str, float]:
-    town = Town(Cluster.temporary(), loop_factory=uvloop.new_event_loop)  # The phones share the servers' processor.
+    # The phones share the servers' processor.
+    town = Town(Cluster.temporary(settings=PUBLIC), loop_factory=uvloop.new_event_loop)
 
     async def kill() -> None:
         town.cluster.nodes[await town.leader() - 1].kill_ledger()

@@ -19,7 +19,7 @@ from ballot.lists.members import RollMember
 from ballot.local.cluster import Cluster
 from bench import goals
 from bench.report import Row, show
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 
 AT_ONCE = 20
 COUNT_S = 120.0
@@ -103,7 +103,7 @@ async def run(town: Town, members: int, items: int) -> list[float]:
 @goals.option
 def main(members: int, items: int, check: bool) -> None:
     """Time the list of what is due in a meeting."""
-    town = Town(Cluster.temporary(nodes=1, workers=2))
+    town = Town(Cluster.temporary(nodes=1, workers=2, settings=PUBLIC))
     try:
         town.start()
         times = town.run(run(town, members, items))

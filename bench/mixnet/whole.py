@@ -29,7 +29,7 @@ from ballot.voting.definitions.question import Question
 from bench.mixnet.ballots import quick_ballot
 from bench.processes import memory_mib, with_children
 from bench.report import Row, show
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 
 QUESTION = Question("Chair?", "plurality", ["Ada", "Bo", "Cy"], 1)
 ROLL_BATCH, AT_ONCE = 2000, 100
@@ -37,7 +37,7 @@ PATIENCE_S = 4 * 3600.0
 
 
 def measure_count(ballots: int, nodes: int) -> Row:
-    town = Town(Cluster.temporary(nodes=nodes))
+    town = Town(Cluster.temporary(nodes=nodes, settings=PUBLIC))
     try:
         town.start()
         row = town.run(_hold(town, ballots))

@@ -13,7 +13,7 @@ from ballot.people.roll_file import read_list
 from bench import goals
 from bench.names import name_of
 from bench.report import show
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 
 
 def members(lines: int) -> bytes:
@@ -39,7 +39,7 @@ async def measure(town: Town, lines: int) -> dict[str, float]:
 @goals.option
 def main(lines: int, check: bool) -> None:
     """Time a list from its file to the roll."""
-    town = Town(Cluster.temporary(nodes=3))
+    town = Town(Cluster.temporary(nodes=3, settings=PUBLIC))
     try:
         town.start()
         figures = town.run(measure(town, lines))

@@ -12,7 +12,7 @@ from ballot.ledger.format.base64url import b64
 from ballot.local.cluster import Cluster
 from bench.names import name_of
 from bench.report import show
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 
 PIECE = 500
 
@@ -49,7 +49,7 @@ async def measure(town: Town, voters: int, pairs: int) -> dict[str, float]:
 @click.option("--pairs", default=5, show_default=True, type=click.IntRange(1), help="Runs of each route, in turns.")
 def main(voters: int, pairs: int) -> None:
     """Time POST …/roll/changes against POST …/roll."""
-    town = Town(Cluster.temporary(nodes=3))
+    town = Town(Cluster.temporary(nodes=3, settings=PUBLIC))
     try:
         town.start()
         figures = town.run(measure(town, voters, pairs))

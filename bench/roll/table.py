@@ -17,7 +17,7 @@ from ballot.local.cluster import Cluster
 from bench.names import name_of
 from bench.report import Row, medians, show
 from tests.support.releases import unpack
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 from tests.web.console import signed_in
 from tests.web.list_table import use_column
 from tests.web.serve import ROOT, serving
@@ -92,7 +92,7 @@ def main(rows: int, rounds: int, commit: str | None) -> None:
 
     Both are processor time of the page's thread, from Chromium's trace.
     """
-    town = Town(Cluster.temporary(nodes=1))
+    town = Town(Cluster.temporary(nodes=1, settings=PUBLIC))
     with TemporaryDirectory(prefix="ballot-bench-") as folder:
         file = Path(folder, "members.csv")
         file.write_bytes(members(rows).encode())

@@ -14,7 +14,7 @@ from ballot.local.programs import system_postgres
 from bench.stalls.actions import Action
 from tests.support.plans import rows_touched
 from tests.support.shortcuts import shortcuts
-from tests.support.town import CROWDED, Town
+from tests.support.town import CROWDED, PUBLIC, Town
 
 MISSING = "auto_explain comes with the system's PostgreSQL: on Debian, apt-get install postgresql"
 SETTINGS = """
@@ -75,7 +75,7 @@ class RowMeter:
 @contextmanager
 def explaining_node(*settings: str) -> Iterator[RowMeter]:
     """One node whose database logs the plan of every query, and has these further `settings`."""
-    town = Town(Cluster.temporary(nodes=1, settings=CROWDED | shortcuts()))
+    town = Town(Cluster.temporary(nodes=1, settings=PUBLIC | CROWDED | shortcuts()))
     try:
         home, version = town.cluster.folder / "node1" / "postgres", max(system_postgres())
         home.parent.mkdir(mode=0o711)

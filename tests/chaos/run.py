@@ -13,7 +13,7 @@ from ballot.client.api import Connections, NoAnswer, Refused
 from ballot.client.trust import Untrusted
 from ballot.demo.crowd import NoMail
 from tests.support.shortcuts import shortcuts
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 from tests.support.waiting import until
 
 from . import network
@@ -61,7 +61,7 @@ def run_chaos(seconds: float, seed: int, voters: int = 0, faults: int = 0, only:
     voters = voters or max(VOTERS_AT_LEAST, int(VOTERS_A_SECOND * seconds))
     outcome = Outcome(seed, seconds, voters, only, left_out=network.is_possible())
     # A long run has thousands of people, who sign in from this one address before they are on a roll.
-    cluster = HurtCluster.temporary(nodes=NODES, settings=shortcuts() | {"BALLOT_AUTH_PER_CLIENT": "0"})
+    cluster = HurtCluster.temporary(nodes=NODES, settings=PUBLIC | shortcuts() | {"BALLOT_AUTH_PER_CLIENT": "0"})
     can_all = not outcome.left_out
     cluster.hurt(network.Network(NODES) if can_all else None, small_disk=can_all)
     town, begun_us = Town(cluster), time.time_ns() // 1000

@@ -79,7 +79,7 @@ def follow_the_readme(outside: Outside, machine: Machine) -> tuple[str, list[str
         (tools / name).write_text(f"#!/bin/sh\n{script}\n")
         (tools / name).chmod(0o755)
     own = ["--data", str(machine.folder.path), "--unit", str(unit), "--user", subprocess.getoutput("id -un")]
-    lines[-1] += " " + shlex.join([*outside.options, *outside.authority(), *own])
+    lines[-1] += " " + shlex.join([*outside.required_options, *outside.authority(), *own])
     typed = "\n".join(lines).replace("/opt/ballot", str(prefix)).replace("deploy/", f"{ROOT}/deploy/")
     typed = typed.replace(" .\n", f" --ignore-installed {wheel_in(tools)}\n")
     offline = {"PATH": f"{tools}:{os.environ['PATH']}", "PIP_NO_INDEX": "1"}

@@ -9,13 +9,13 @@ from ballot.local.cluster import Cluster
 from ballot.local.embedded import EmbeddedPostgres
 from tests.support.postgres import postgres_tool
 from tests.support.shortcuts import shortcuts
-from tests.support.town import PASSWORD, Town
+from tests.support.town import PASSWORD, PUBLIC, Town
 
 
 def keep_server(folder, hold, kind=Cluster, **settings):
     """Runs `hold(town, folder)` on a new server, and then adds its database, keys and state to the folder."""
     folder.mkdir(exist_ok=True)
-    town = Town(kind.temporary(nodes=1, settings=settings))
+    town = Town(kind.temporary(nodes=1, settings=PUBLIC | settings))
     try:
         town.start()
         town.run(hold(town, folder))
@@ -44,7 +44,7 @@ class TakenOver(Town):
 @contextmanager
 def taken_over(folder, kind=Cluster, **settings):
     """Starts a server of this version with what `keep_server` kept, and yields its town."""
-    town = TakenOver(kind.temporary(nodes=1, settings=shortcuts() | settings))
+    town = TakenOver(kind.temporary(nodes=1, settings=PUBLIC | shortcuts() | settings))
     try:
         shutil.copytree(folder / "cluster", town.cluster.folder, dirs_exist_ok=True)
         for path in (town.cluster.folder, town.cluster.folder / "node1"):

@@ -17,7 +17,7 @@ from ballot.ledger.format.base64url import unb64
 from ballot.voting import commands as c
 from tests.support.ledgers import submitted
 from tests.support.releases import EarlierCluster
-from tests.support.town import CROWDED, PASSWORD, Town
+from tests.support.town import CROWDED, PASSWORD, PUBLIC, Town
 from tests.support.waiting import PATIENCE_S
 
 USERS = Path(__file__).with_name("earlier_users.py")
@@ -26,7 +26,7 @@ USERS = Path(__file__).with_name("earlier_users.py")
 @contextmanager
 def earlier_cluster(release):
     """Starts three nodes. `release` is the environment in which Python imports that release."""
-    cluster = EarlierCluster.temporary(settings=CROWDED | release | {"BALLOT_DRILLS": "1"})
+    cluster = EarlierCluster.temporary(settings=PUBLIC | CROWDED | release | {"BALLOT_DRILLS": "1"})
     try:
         cluster.start()
         yield cluster

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from tests.support.releases import RELEASE, EarlierCluster, unpack
 from tests.support.shortcuts import ROOT, shortcuts
+from tests.support.town import PUBLIC
 
 from .inputs import BALLOT_NUMBER, REQUIRED_NAME, generate
 from .machine import conclude, say
@@ -37,7 +38,7 @@ def readings_of(revision, inputs):
     with tempfile.TemporaryDirectory(prefix="ballot-release-") as code:
         environment = shortcuts() | (unpack(revision, Path(code)) if revision else {})
         path = os.pathsep.join([environment["PYTHONPATH"], str(ROOT)])
-        cluster = EarlierCluster.temporary(nodes=1, settings=environment)
+        cluster = EarlierCluster.temporary(nodes=1, settings=PUBLIC | environment)
         try:
             cluster.start()
             (cluster.folder / "inputs.json").write_text(json.dumps(inputs))

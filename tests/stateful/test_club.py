@@ -70,7 +70,7 @@ from tests.stateful.pages import Browser, Pages
 from tests.stateful.recording import RecordingConnections, RunningAudit
 from tests.support.postgres import prepare_databases
 from tests.support.shortcuts import shortcuts
-from tests.support.town import Town
+from tests.support.town import PUBLIC, Town
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.extended]
@@ -252,7 +252,7 @@ MISHAPS = {
 
 @pytest.fixture(scope="module")
 def own_town():
-    town = RecordedTown(Cluster.temporary(nodes=1, settings=shortcuts() | {"BALLOT_AUTH_PER_CLIENT": "0"}))
+    town = RecordedTown(Cluster.temporary(nodes=1, settings=PUBLIC | shortcuts() | {"BALLOT_AUTH_PER_CLIENT": "0"}))
     try:
         prepare_databases(town.cluster.folder, 1)
         town.start()

@@ -20,7 +20,7 @@ from ballot.local.ports import free_port
 from tests.support import node
 from tests.support.auditing import audited
 from tests.support.postgres import prepare_databases
-from tests.support.town import STEADY, Town
+from tests.support.town import PUBLIC, STEADY, Town
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.shots import browser
 
@@ -64,7 +64,7 @@ def staged(folder: Path, settings: dict[str, str], nodes: int) -> Iterator[Stage
     port = free_port()
     by_smtp = {"BALLOT_MAILBOX": "", "BALLOT_SMTP_URL": f"smtp+plain://127.0.0.1:{port}"}
     timeouts = STEADY if nodes > 1 else {}
-    town = Town(Cluster.temporary(nodes=nodes, settings=timeouts | by_smtp | settings))
+    town = Town(Cluster.temporary(nodes=nodes, settings=PUBLIC | timeouts | by_smtp | settings))
     with ExitStack() as stack:
         stack.callback(town.stop)
         # It delivers to where a town looks for mail.

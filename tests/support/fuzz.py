@@ -17,7 +17,7 @@ from pathlib import Path
 from ballot.client.account import Account
 from ballot.ledger.format.base64url import b64
 from ballot.local.cluster import Cluster
-from tests.support.town import FRUIT, Town
+from tests.support.town import FRUIT, PUBLIC, Town
 
 MOST_UNAVAILABLE = 5
 HOOKS = """
@@ -93,7 +93,7 @@ class Village:
 def found() -> Village:
     """A running village; `village.town.stop()` ends it."""
     # Made-up requests would use up the limit at once, and then reach nothing behind it.
-    town = Town(Cluster.temporary(nodes=1, settings={"BALLOT_AUTH_PER_CLIENT": "0"}))
+    town = Town(Cluster.temporary(nodes=1, settings=PUBLIC | {"BALLOT_AUTH_PER_CLIENT": "0"}))
     town.start()
     return town.run(_settle(town))
 

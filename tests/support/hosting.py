@@ -158,8 +158,13 @@ class Outside:
         return ssl.create_default_context(cafile=self.trusted)
 
     @property
-    def options(self) -> list[str]:
+    def required_options(self) -> list[str]:
         return ["--smtp", self.smtp, "--from", SENDER, "--admin", ADMIN, "--name-server", self.name_server]
+
+    @property
+    def options(self) -> list[str]:
+        """Returns the options of a public host, whose log a test can read without a login."""
+        return [*self.required_options, "--public"]
 
     @property
     def environment(self) -> dict[str, str]:

@@ -93,11 +93,11 @@ def access_tokens(*keys: TokenKey) -> AccessTokens:
 
 
 def make_deps(ledger: LedgerClient, **settings: Any) -> Deps:
-    """An app's parts with neither a database nor a Redis behind them."""
+    """Returns a public app's parts, with neither a database nor a Redis behind them."""
     no_database = make_pool("host=127.0.0.1 port=1 connect_timeout=1")
     no_database.timeout = 0.01
     return Deps(
-        settings=HttpSettings(node=1, issuer="ballot.test", bcrypt_cost=4, **settings),
+        settings=HttpSettings(node=1, issuer="ballot.test", bcrypt_cost=4, **({"members_only": False} | settings)),
         ledger=ledger,
         db=no_database,
         redis=make_redis(f"redis://127.0.0.1:{free_port()}/0"),

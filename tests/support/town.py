@@ -58,6 +58,8 @@ CROWDED = {"BALLOT_HELD_MS": str(HELD_MS), "BALLOT_ELECTION_MS": "900", "BALLOT_
 """Several towns share the processors: their leaders may pause for longer, and spend less on saying that they live.
 No purge replaces tables at a moment that no test has chosen.
 """
+PUBLIC = {"BALLOT_MEMBERS_ONLY": "0"}
+"""Opens the log, which most tests and benchmarks read without a login."""
 STEADY = {"BALLOT_ELECTION_MS": "5000"}
 """Keeps a leader through the pauses of a busy machine. Only tests of failover need quick elections."""
 FAILOVER = {"BALLOT_ELECTION_MS": CROWDED["BALLOT_ELECTION_MS"]}
@@ -380,7 +382,7 @@ class Town:
 def running_town(kind: type[Cluster] = Cluster, /, nodes: int = 3, **settings: str) -> Iterator[Town]:
     """A town on a cluster of its own, with these settings on every node; to be made a fixture."""
     timeouts = STEADY if nodes > 1 else {}
-    town = Town(kind.temporary(nodes=nodes, settings=CROWDED | timeouts | shortcuts() | settings))
+    town = Town(kind.temporary(nodes=nodes, settings=CROWDED | PUBLIC | timeouts | shortcuts() | settings))
     try:
         prepare_databases(town.cluster.folder, nodes)
         town.start()

@@ -82,6 +82,7 @@ class Stack(Cluster):
             "BALLOT_SMTP_URL": f"smtp+plain://{smtp}",
             "BALLOT_PORT": str(port),
             "BALLOT_WORKERS": "1",
+            "BALLOT_MEMBERS_ONLY": "0",
             # All voters share this host's address; and all nodes, for once, this host.
             "BALLOT_DRILLS": "1",
             "BALLOT_HOST_2": "1",

@@ -21,6 +21,7 @@ from tests.support.pages.chair import add_vote, save_vote
 from tests.support.pages.choir import Choir
 from tests.support.pages.codes import choose_way, print_letters
 from tests.support.pages.phones import RECORDED, arrive, vote
+from tests.support.town import PUBLIC
 from tests.web.controls import choose_from_menu, go
 from tests.web.ledger_picture import picture_the_ledger
 from tests.web.list_table import answer, use_column
@@ -222,7 +223,7 @@ async def crop(page: Page, shown: str, file: Path) -> None:
 def picture_the_sample() -> None:
     with tempfile.TemporaryDirectory() as folder:
         local = LocalState(Path(folder))
-        cluster = Cluster.temporary(settings={"BALLOT_LOCAL": folder})
+        cluster = Cluster.temporary(settings=PUBLIC | {"BALLOT_LOCAL": folder})
         try:
             cluster.start()
             cluster.run_beside("ballot.demo.sample_election", "sample.log")
