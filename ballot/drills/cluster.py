@@ -64,12 +64,16 @@ class DrillCluster:
         return account
 
     async def organiser(self) -> Organiser:
+        return Organiser(await self.organiser_api())
+
+    async def organiser_api(self) -> Api:
+        """Returns the login of the drill's organiser, who is appointed at the first call."""
         if self._organiser is None:
             account = self._organiser = await self.account("organiser")
             grant = c.GrantRole(secrets.token_bytes(16), account.id, "organiser", b"")
             answer = await self.ledger.submit(c.encode_command(grant))
             account.api.index = max(account.api.index, answer.index)
-        return Organiser(self._organiser.api)
+        return self._organiser.api
 
     async def dismiss_organiser(self, record: Recorder) -> None:
         """Takes the role back, so that the drill's account is not listed among the real organisers."""
@@ -84,7 +88,8 @@ class DrillCluster:
 
     async def _voter(self) -> Voter:
         account, store, genesis = await self.account("voter"), MemoryStore(), self.parts.genesis
-        log = Log(self.public, Trust.in_genesis(genesis.header, genesis.public), store)
+        # A closed log is read with the voter's login, so voters cannot share a `Public`.
+        log = Log(Public(self.connections), Trust.in_genesis(genesis.header, genesis.public), store)
         self._stores[account.id] = store
         return Voter(account, log, store)
 

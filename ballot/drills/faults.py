@@ -241,13 +241,14 @@ async def _record_entries(cluster: DrillCluster, count: int = 5) -> int:
 
 
 async def _times(cluster: DrillCluster, first: int) -> list[int]:
-    """The times of all entries from `first` on, from this node's public log."""
+    """The times of all entries from `first` on, from this node's log."""
+    api = await cluster.organiser_api()
     place = cluster.numbers.index(cluster.parts.node)
     last = (await cluster.ledger.status()).applied
     times: list[int] = []
     while first <= last:
         path = f"/api/ledger/entries?from={first}&to={last}"
-        fields = (await cluster.public.get_at(place, path)).json()["entries"]
+        fields = (await api.ask("GET", path, only_at=place)).json()["entries"]
         times += [parse(unb64(entry["header"]), unb64(entry["public"])).time_us for entry in fields]
         first += len(fields)
         expect(bool(fields), "the log is not shown")

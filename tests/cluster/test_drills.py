@@ -1,7 +1,7 @@
-"""Every drill runs over the API against real nodes, and only where it may."""
+"""Every drill runs over the API against real nodes with a closed log, and only where it may."""
 
 import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from typing import Any
 
@@ -10,10 +10,10 @@ import pytest
 
 from ballot.client.account import Account
 from ballot.drills.runner import DRILLS
-from tests.support.town import Town
+from tests.support.town import FAILOVER, Town, running_town
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.core, pytest.mark.failover]
+pytestmark = [pytest.mark.cluster, pytest.mark.core]
 
 # Shorter first, and the one that ends a leader last.
 IN_TURN = sorted(DRILLS, key=lambda name: name == "failover")
@@ -34,6 +34,11 @@ async def restarted(town: Town) -> AsyncIterator[None]:
     finally:
         reviving.cancel()
         await asyncio.to_thread(town.cluster.wait_ready)
+
+
+@pytest.fixture(scope="module")
+def town() -> Iterator[Town]:
+    yield from running_town(**FAILOVER, BALLOT_DRILLS="1", BALLOT_MEMBERS_ONLY="1")
 
 
 @pytest.fixture(scope="module")
@@ -77,3 +82,9 @@ async def test_the_drill_passes_and_leaves_no_election_open(town: Town, admin: A
     assert len(report["steps"]) >= 4, seen
     await until(lambda: open_elections(town) <= before)
     assert b"@drill.invalid" not in (await admin.api.ask("GET", "/api/roles?consistency=linearizable")).body
+
+
+async def test_what_the_drills_wrote_passes_the_audit(town: Town) -> None:
+    await town.all_applied()
+    report = await town.audit()
+    assert report.passed, report.findings
