@@ -141,9 +141,8 @@ class _Demo:
         with self._show.stage("comparing the nodes, auditing the export"):
             index, digests = await same_entry(connections, account.api.index)
             # An export ends with what a majority has signed.
-            log = self._voters[0].log
-            await log.checkpoint(index)
-            export = (await log.public.get("/api/ledger/export")).body
+            await self._voters[0].log.checkpoint(index)
+            export = (await account.api.ask("GET", "/api/ledger/export")).body
             report = await asyncio.to_thread(audit_export, export, self._cluster.genesis.hash)
         lot = bytes.fromhex(results["tally"]["lot"])
         expected = count_election([self._sample.question], [[answer] for answer in self._drawn], lot)
