@@ -44,8 +44,8 @@ help:
 demo: redis $(DEMO_STAMP) ## run a whole election on a three-node cluster (BALLOTS=1000 sets its size)
 	$(BIN)/ballot demo $(if $(BALLOTS),--ballots $(BALLOTS))
 
-up: redis $(DEMO_STAMP) ## start a three-node cluster on this machine, with its own PostgreSQL and Redis
-	$(BIN)/ballot up --drills
+up: redis $(DEMO_STAMP) ## start a three-node cluster on this machine, with its own PostgreSQL and Redis and a public log
+	$(BIN)/ballot up --drills --public
 
 test: lint quick-test ## for every change: style, types, and the quick tests
 

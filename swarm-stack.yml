@@ -34,7 +34,7 @@ x-settings: &settings
   BALLOT_MAIL_PER_DAY: ${BALLOT_MAIL_PER_DAY:-}
   BALLOT_MAIL_RESERVE: ${BALLOT_MAIL_RESERVE:-}
   BALLOT_WORKERS: ${BALLOT_WORKERS:-2}
-  BALLOT_MEMBERS_ONLY: ${BALLOT_MEMBERS_ONLY:-0}
+  BALLOT_MEMBERS_ONLY: ${BALLOT_MEMBERS_ONLY:-1}
   # Write the hashes here that `ballot node recover` prints. Every later rollout needs them, or browsers cannot vote.
   BALLOT_ACCEPT_RECOVERY: ""
   BALLOT_SITE: ${BALLOT_SITE:-}

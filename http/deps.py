@@ -84,7 +84,7 @@ class HttpSettings:
     at_once: int = 200
     trust_forwarded: bool = False
     trusted_proxies: tuple[Network, ...] = ()
-    members_only: bool = False
+    members_only: bool = True
     provider: OpenIdProvider | None = None
     turnout_s: int = 20
     witnesses: tuple[Witness, ...] = ()

@@ -10,7 +10,7 @@ from tests.support.readme import CHECKS, COMMANDS, ROOT, environment
 from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S
 
-TESTED = {"make demo", "make test", "make up", ".venv/bin/ballot up --verbose", *CHECKS}
+TESTED = {"make demo", "make test", "make up", ".venv/bin/ballot up --public --verbose", *CHECKS}
 """Whatever is not tested here is in tests/cluster/test_up.py, except `make test`, which CI runs."""
 DEMOS = {"blind": "make demo BALLOTS=10", "mixnet": ".venv/bin/ballot demo --scheme mixnet --ballots 6"}
 """With fewer voters than usual: two hundred take two minutes."""

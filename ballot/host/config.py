@@ -38,6 +38,9 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
 
     `backup_key` is the public half. `hosts` are all hosts of the cluster, the first one first, and empty as long as
     this one is alone. Those that are `replaced` may come back until their nodes are removed.
+
+    `public` opens the log. The field `members_only` of earlier releases is ignored, because they stored false also
+    where nobody had chosen it.
     """
 
     name: str
@@ -51,7 +54,7 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
     behind_proxy: int = 0
     proxy_address: str = ""
     trusted_proxy: str = ""
-    members_only: bool = False
+    public: bool = False
     oidc_issuer: str = ""
     oidc_client: str = ""
     oidc_name: str = ""

@@ -74,9 +74,9 @@ def _site(config: HostConfig) -> str:
 
 
 def _readers(config: HostConfig) -> str:
-    if config.members_only:
-        return "only members can read the questions and results"
-    return "anybody can read all questions and results: `ballot host install --members-only` keeps them for members"
+    if config.public:
+        return "anybody can read the log, with every result: `ballot host install --members-only` closes it"
+    return "only members can read the log: `ballot host install --public` opens it to anybody"
 
 
 def _programs(folder: HostFolder, config: HostConfig) -> str:

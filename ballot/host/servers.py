@@ -60,7 +60,7 @@ class HostServers:
             "BALLOT_MAIL_RATE": config.mail_rate,
             "BALLOT_MAIL_PER_DAY": str(config.mail_per_day),
             "BALLOT_MAIL_CONNECTIONS": str(config.mail_connections),
-            "BALLOT_MEMBERS_ONLY": str(int(config.members_only)),
+            "BALLOT_MEMBERS_ONLY": str(int(not config.public)),
             "BALLOT_ACCEPT_RECOVERY": config.accept_recovery,
             "BALLOT_OIDC_ISSUER": config.oidc_issuer,
             "BALLOT_OIDC_CLIENT": config.oidc_client,

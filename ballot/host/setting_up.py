@@ -31,7 +31,6 @@ QUESTIONS = {
     "sender": ("--from", "The address that mails come from"),
     "admin": ("--admin", "Your own email address"),
 }
-READERS_QUESTION = "Keep questions and results for members? Otherwise anybody on the internet can read them"
 INBOX_QUESTION = "To notice returned mail, the sender's inbox, such as imaps://mail.example.org (or leave it empty)"
 PASSWORD_QUESTION = "The password of the mail account"  # noqa: S105
 OAUTH_QUESTION = "The client secret of the mail account (for Google: then a space, and the refresh token)"
@@ -206,8 +205,6 @@ def _merged(before: HostConfig | None, options: dict[str, Any]) -> HostConfig:
         if value is not None:
             fields[field] = READERS[field](value) if field in READERS else value
     fields |= {field: _ask(field) for field in QUESTIONS if field not in fields}
-    if "members_only" not in fields and sys.stdin.isatty():
-        fields["members_only"] = click.confirm(READERS_QUESTION, default=True, err=True)
     if "imap" not in fields and sys.stdin.isatty():
         fields["imap"] = _ask_for_inbox()
     return HostConfig(**fields)

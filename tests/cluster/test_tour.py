@@ -29,11 +29,11 @@ until CODE=$(curl -s "$API/local/mail" | jq -r '.messages[0].text' | grep -m1 -o
 
 
 def test_the_tour(folder, tmp_path):  # noqa: F811
-    assert "$ ballot up --drills --verbose\n" in TOUR
+    assert "$ ballot up --drills --public --verbose\n" in TOUR
     expected = re.findall(r"^# (.*)", SCRIPT, re.MULTILINE)
     variables = environment(tmp_path) | {"DATA": str(folder), "PATH": f"{ROOT / '.venv/bin'}:{os.environ['PATH']}"}
     console = []
-    with up(folder, "--drills", console=console):
+    with up(folder, "--drills", "--public", console=console):
         done = subprocess.run(
             ["bash", "-ec", SCRIPT], cwd=tmp_path, env=variables, capture_output=True, text=True, timeout=5 * PATIENCE_S
         )
@@ -52,7 +52,7 @@ def test_the_tour(folder, tmp_path):  # noqa: F811
 def test_the_drill_of_the_readme(folder, tmp_path):  # noqa: F811
     section = (ROOT / "README.md").read_text().partition("\n## Run a drill\n")[2].partition("\n## ")[0]
     asking, drilling = re.findall(r"```sh\n(.*?)```", section, re.DOTALL)
-    with up(folder, "--drills") as (_, printed):
+    with up(folder, "--drills", "--public") as (_, printed):
         [(node, token)] = re.findall(r"(http://\S+)/manage/#first=(\S+)", printed)
         first = json.dumps({"token": token, "email": "you@example.org"})
         script = [

@@ -78,9 +78,10 @@ def sample_elections(node: dict[str, str]) -> int:
 def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where_it_was(
     folder: Path, tmp_path: Path
 ) -> None:
-    with up(folder) as (process, printed):
+    with up(folder, "--public") as (process, printed):
         first = addresses(printed)
         assert len(first) == NODES, printed
+        assert "With --public, anybody can read the whole log" in printed
         assert check(tmp_path, f"http://{first[0]}") == ["audit: PASS", "same"]
         token = makes_the_first_organiser_once(printed)
         children = [open_pidfd(pid) for pid in with_descendants(process.pid)[1:]]
@@ -99,6 +100,8 @@ def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where
         assert addresses(printed)[1:] == first[1:], "where nobody took its place"
         assert f"node 1, API: not at port {port} as before" in printed
         assert "first organiser" not in printed
+        assert "Only members can read the log" in printed
+        assert ask(f"http://{first[1]}/api/ledger/export")[0] == 401
         renewed = ask(f"http://{first[1]}/api/auth/refresh", {"refresh_token": token})
         assert renewed[0] == 200, "the organiser is still signed in"
         sites = {read_environment(file)["BALLOT_SITE"] for file in folder.glob("node*/environment")}

@@ -102,6 +102,11 @@ def test_no_password_is_in_an_environment_or_a_command() -> None:
             assert not re.search(r"password=|://[^/@]*:[^/@]*@", str(value)), name
 
 
+@pytest.mark.parametrize("node", NODES)
+def test_the_log_is_closed_by_default(node: int) -> None:
+    assert SERVICES[f"ledger{node}"]["environment"]["BALLOT_MEMBERS_ONLY"] == "${BALLOT_MEMBERS_ONLY:-1}"
+
+
 def test_every_ballot_variable_of_a_service_is_a_documented_setting() -> None:
     documented = (ROOT / "docs/reference/settings.md").read_text()
     for name in chain.from_iterable(service.get("environment", {}) for service in SERVICES.values()):

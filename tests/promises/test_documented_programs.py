@@ -78,7 +78,7 @@ def test_the_tour_with_curl(manual, folder, tmp_path, request):  # noqa: F811
     script = "".join(code_blocks(manual.page("docs/reference/api-tour.md"), "sh"))
     expected = [line.removeprefix("# ") for line in script.splitlines() if line.startswith("# ")]
     variables = environment(tmp_path) | {"DATA": str(folder), "PATH": f"{ROOT / '.venv/bin'}:{os.environ['PATH']}"}
-    with up(folder, "--drills"):
+    with up(folder, "--drills", "--public"):  # The upgrade step for programs that read the log without a login.
         tour = subprocess.run(
             ["bash", "-ec", script], cwd=tmp_path, env=variables, capture_output=True, text=True, timeout=5 * PATIENCE_S
         )

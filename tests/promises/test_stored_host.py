@@ -12,6 +12,7 @@ from ballot.host import changeover
 from ballot.host.backup import open_backup
 from ballot.host.retention import records_in
 from ballot.ledger.format.base64url import unb64
+from ballot.local.cluster import read_environment
 from tests.promises.archives import DATA, HOSTS, archive_name, extract_host, mark_older, restored_host, unpack_host
 from tests.promises.stored_schemes import elections_in
 from tests.promises.upgraded_contests import CORRECTED, end_contests
@@ -19,7 +20,7 @@ from tests.promises.upgraded_corrections import end_corrections
 from tests.promises.upgraded_schemes import end_each_scheme
 from tests.promises.upgraded_session import end_session
 from tests.support.club import VOTERS, sitting
-from tests.support.hosting import needs_partners, wait_until
+from tests.support.hosting import ask, needs_partners, wait_until
 from tests.support.town import refusal
 
 ADA, BOB, _ = VOTERS
@@ -42,6 +43,7 @@ async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
     await asyncio.to_thread(changeover.prepare, folder)
     machine.run()
     assert folder.version.read_text() == __version__
+    assert ask(f"http://127.0.0.1:{folder.config().behind_proxy}/api/ledger/export")[0] == 401, "the log is closed"
 
     first, before_upgrade, *_ = records_in(folder.own_backups)
     assert first == old_backup and set(before_upgrade.linkable) == set(old_backup.linkable)
@@ -67,6 +69,20 @@ async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
             await end_each_scheme(club, schemes)
         assert not (await club.audit()).recoveries
     wait_until(lambda: not (folder.own_backups / old_backup.name).exists())  # It could link Ada's vote to her.
+
+
+@pytest.mark.extended
+def test_a_host_that_was_public_is_closed_until_it_is_opened_again(outside):
+    machine = unpack_host(DATA / "hosts" / "0.9.0.tar.xz", outside)
+    folder = machine.folder
+    assert json.loads((folder.path / "host.json").read_text())["members_only"] is False
+    environment = folder.node(folder.config()) / "environment"
+    for options, setting, status in (([], "1", 401), (["--public"], "0", 200)):
+        environment.write_text("export BALLOT_MEMBERS_ONLY=stale\n")
+        machine.run(*options)
+        assert read_environment(environment)["BALLOT_MEMBERS_ONLY"] == setting
+        assert ask(f"http://127.0.0.1:{folder.config().behind_proxy}/api/ledger/export")[0] == status
+        machine.stop()
 
 
 @pytest.mark.extended

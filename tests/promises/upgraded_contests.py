@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
-from ballot.client.api import Api, Public
+from ballot.client.api import Api
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
 from tests.promises.stored_contests import MEMBERS, POSITIONS, Society
@@ -58,7 +58,7 @@ async def check_corrected(society, counted, expected, folder):
     assert told == expected, told
     assert corrected([await voter.results(election) for election in counted.values()]) == {}
     (export := folder / "upgraded.ballots").write_bytes(
-        (await Public(society.club.line).get("/api/ledger/export")).body
+        (await society.club.admin.ask("GET", "/api/ledger/export")).body
     )
     for report in ((await society.club.audit()).to_json(), *node.audits([export], "", [])):
         audited = {own["election"]: own for own in report["elections"]}

@@ -70,6 +70,10 @@ def test_a_refusal_gives_its_cause(name: str, value: str, cause: str) -> None:
         settings(**{name: value})
 
 
+def test_the_log_is_closed_unless_it_is_opened() -> None:
+    assert settings().members_only and not settings(MEMBERS_ONLY="0").members_only
+
+
 def test_an_empty_variable_leaves_the_default() -> None:
     assert settings(WORKERS="", LISTEN="", MAIL_RATE="", MAILBOX="") == settings()
 
