@@ -29,7 +29,6 @@ VOTERS, SEED, AT_ONCE = 100, 2017, 2
 COUNT_TIMEOUT_S = 600.0
 ORGANISER = f"organiser@{SAMPLE_DOMAIN}"
 WORDS = {
-    "audience": "everyone",
     "organised_by": "Ballot Ledger",
     "contact": "This is a sample: look around, and check its result yourself.",
     "description": f"{VOTERS} ballots, drawn from the 105,928 that Minneapolis cast for its mayor in 2017.\n"
@@ -69,6 +68,7 @@ class SampleElection:
         self._election = await organiser.draft(
             f"Sample of {VOTERS} ballots: {sample.title}", [sample.question], **WORDS
         )
+        await organiser.change_audience(self._election, "everyone")
         await organiser.upload_roll(self._election, [_address(number) for number in range(VOTERS)])
         await organiser.open(self._election)
         ballots = draw(sample, VOTERS, SEED)

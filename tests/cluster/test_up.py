@@ -21,9 +21,11 @@ from typing import Any
 import psycopg
 import pytest
 
+from ballot.http.actions.trial_cluster import LocalState
 from ballot.local.cluster import read_environment
 from ballot.local.guard import open_pidfd, send_signal
 from tests.chaos.machines import with_descendants
+from tests.support.hosting import wait_until
 from tests.support.readme import check, up
 from tests.support.readme import folder as folder
 from tests.support.waiting import PATIENCE_S
@@ -111,3 +113,12 @@ def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where
         subprocess.run([sys.executable, "-m", "ballot.demo.sample_election"], env=node, check=True, timeout=PATIENCE_S)
         assert sample_elections(node) == before, "a log with a real election gets no sample"
     assert not list(folder.glob("node*/environment"))
+
+
+def test_the_sample_is_published_although_the_log_is_closed(folder: Path) -> None:
+    with up(folder, "--nodes", "1") as (_, printed):
+        api = f"http://{addresses(printed)[0]}/api"
+        state = LocalState(folder / "local")
+        wait_until(lambda: state.sample.election)
+        assert ask(f"{api}/elections/{state.sample.election}")[0] == 200
+        assert ask(f"{api}/ledger/export")[0] == 401
