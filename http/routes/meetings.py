@@ -155,12 +155,13 @@ class Meetings(Routes):
     @route("GET /api/meetings", "user", etag=True, by_api_key=True, by_code=True)
     async def meetings(
         self,
+        req: Request,
         user: bytes,
         role: Annotated[Literal["organiser"] | UnsetType, doc("Only those whose committee has the user.")] = UNSET,
         archived: Annotated[Literal["1"] | UnsetType, doc("Lists the archive instead.")] = UNSET,
     ) -> MeetingList:
         """The meetings in which the user has a part, newest first."""
-        return await meeting_list(self._services, user, only_own=role is not UNSET, archived=bool(archived))
+        return await meeting_list(self._services, req, user, only_own=role is not UNSET, archived=bool(archived))
 
     @route(f"GET {MEETING}/status", "guest", etag=True, by_trustee_link=True)
     async def meeting_status(self, election: bytes) -> MeetingStatus:

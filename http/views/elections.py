@@ -476,6 +476,14 @@ async def election_view(services: Services, election: bytes, user: bytes) -> Ele
     return msgspec.structs.replace(shown, orders=newest, codes_added=added, codes_replaced=replaced)
 
 
+async def readable_among(
+    services: Services, req: Request, page: Iterable[queries.UserElection]
+) -> list[queries.UserElection]:
+    """Keeps those that the login may read. A roll is not enough: it may be a deleted draft's, or a former member's."""
+    visible = filter(is_visible, page)
+    return [seen for seen in visible if seen.seat or await services.access.reads(req, seen.election.election)]
+
+
 ElectionRole = Literal["organiser", "voter", "trustee"]
 
 
@@ -497,14 +505,8 @@ async def election_list(
     page = await services.peek(
         queries.list_seen, user, status=status, role=role, before=before, limit=limit + 1, archived=archived
     )
-    visible = filter(is_visible, (for_login(seen, user) for seen in page[:limit]))
-    # A vote's roll keeps those who have left its meeting, and an organiser's id stays after her role has ended.
-    permitted = [
-        seen
-        for seen in visible
-        if seen.seat or (role != "organiser" and await services.access.reads(req, seen.election.election))
-    ]
+    permitted = await readable_among(services, req, [for_login(seen, user) for seen in page[:limit]])
     async with services.reading() as connection:
-        shown = await views_of(services, connection, permitted)
+        shown = await views_of(services, connection, [seen for seen in permitted if seen.seat or role != "organiser"])
     following = b64(u64(page[limit - 1].election.drafted_at)) if len(page) > limit else None
     return ElectionList(shown, following)

@@ -1,7 +1,7 @@
 """Finds the lists of voters that deleted drafts still hold."""
 
-from ..accounts.people import NOT_DELETED
 from ..db.rows import Connection, column
+from ..elections.queries import NOT_DELETED
 
 _HAS_LIST = "(select true from roll_tags where election = elections.election and address_at is not null limit 1)"
 _WITH_LISTS = f"""
