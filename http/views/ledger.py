@@ -37,10 +37,11 @@ OPEN_KINDS = frozenset(
         ANNOUNCED,
         "ElectionStartedEarly",
         "DeadlineMoved",
+        "PagesPublished",
         *(kind for scheme in schemes().values() for kind in scheme.claim_kinds),
     }
 )
-"""Never kept for members. A voter must be able to check a receipt, or the claim of a credential, unrecognised."""
+"""Never kept for members. Monitors compare the pages, and a voter checks a receipt or a claim unrecognised."""
 RESTS_TIMES = 4
 """After a digest was computed, the next one waits this many times as long as it took."""
 

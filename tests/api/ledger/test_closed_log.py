@@ -39,7 +39,6 @@ def test_a_monitor_signs_as_a_witness(club: Town, tmp_path: Path, monkeypatch: p
     assert (look["verdict"], list(signing["nodes"].values())) == ("ok", ["taken"])
 
 
-@pytest.mark.xfail(reason="OPEN_KINDS lacks PagesPublished, so the monitor skips the comparison", strict=True)
 def test_a_monitor_notices_other_pages_than_the_published_ones(club: Town, tmp_path: Path) -> None:
     club.run(publish_pages(club.cluster.nodes[0].settings, bytes(32)))
     club.run(club.all_applied())
