@@ -198,7 +198,7 @@ const page = await openPage({
   view,
 });
 const auditor = new Auditor((told) => change({ progress: told }));
-// The check needs no login. Whom to ask is shown only to those who may see the election.
+// Whom to ask is shown only to those who may see the election.
 const about = (path) => api.get(path).catch(() => null);
 about("/api/ledger/export/size").then((size) => size && change({ megabytes: Math.ceil(size.bytes / 1e5) / 10 }));
 const id = encodeURIComponent(wanted);

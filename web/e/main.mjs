@@ -1,7 +1,7 @@
-// An election for everybody: /e/#ID. Its state, its questions and, once counted, its result.
+// An election for its readers, or for everybody once it is published: /e/#ID. Its state, questions and result.
 
 import { isNamed } from "../lib/scheme/name.mjs";
-import { api, explain, isOutsider, readStatus, recoverFrom } from "../ui/api.mjs";
+import { api, explain, isOutsider, recoverFrom } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { BallotFiles } from "../ui/ballot-files.mjs";
 import { roundChangeNotices } from "../ui/charts/rounds.mjs";
@@ -45,42 +45,49 @@ async function load() {
     page.title = election.title;
     if (!ENDED.includes(election.status) || results.attestations.length < state.servers) setTimeout(load, AGAIN_MS);
   } catch (error) {
-    state.isConcluded = (isOutsider(error) || error.refusal === "UnknownElection") && (await isConcluded());
-    state.asksWho = isOutsider(error) && !state.isConcluded;
-    if (state.asksWho) await allowLetter(path).catch(recoverFrom);
+    state.isConcluded = error.refusal === "UnknownElection" && (await isConcluded());
+    state.asksWho = false;
+    if (isOutsider(error)) await askWho(error);
     state.problem = state.asksWho ? "" : explain(error).text;
   }
   page.update();
-  await loadMore(path);
+  if (state.election) await loadMore(path);
 }
 
-/** Asks the public record whether the election ended without a vote. No member could then sign in to see it. */
+/** Asks the log whether the election ended without a vote. The API then shows it only to its committee. */
 async function isConcluded() {
   const record = await api.get(`/api/ledger/events?kind=ElectionCancelled&election=${id}`).catch(() => null);
   return Boolean(record?.events.some(({ meaning }) => meaning === "ElectionConcluded"));
 }
 
-/** Anybody may see the result, but only members see the names. */
-async function askWho() {
-  state.asksWho = state.wantsNames = true;
-  await allowLetter(`/api/elections/${id}`).catch(recoverFrom);
+/** Even in a published vote, only its readers see who voted how. @param {unknown} refusal */
+function askForNames(refusal) {
+  state.wantsNames = true;
+  return askWho(refusal);
 }
 
-/** Throws Refused (MembersOnly), which the sign-in then explains. */
+/** @param {unknown} refusal */
+async function askWho(refusal) {
+  const mail = new SignIn(page, signedIn);
+  mail.showRefusal(refusal);
+  signIn = (await letterSignIn(mail).catch((error) => void recoverFrom(error))) ?? mail;
+  state.asksWho = true;
+}
+
 async function signedIn() {
-  await api.get(`/api/elections/${id}/status`).catch((error) => isOutsider(error) && Promise.reject(error));
   if (state.wantsNames) await namedVotes.load(id);
   await load();
 }
 
-/** A member with a voting code may have no mailbox. */
-async function allowLetter(path) {
-  const { way, fingerprint } = await readStatus(path, api);
-  if (!fingerprint) return;
+/** A member with a voting code may have no mailbox. Null in an election without codes. @param {SignIn} mail */
+async function letterSignIn(mail) {
+  const { way, fingerprint } = await api.get(`/api/elections/${id}/sign-in`);
+  if (!fingerprint) return null;
   const { CodeSignIn, WORDS } = await import("../ui/code-signin.mjs");
   await page.learn(WORDS);
-  signIn = new CodeSignIn(page, signedIn, { election: { id, fingerprint }, mail: new SignIn(page, signedIn) });
-  signIn.isChosen = way === "code";
+  const letter = new CodeSignIn(page, signedIn, { election: { id, fingerprint }, mail });
+  letter.isChosen = way === "code";
+  return letter;
 }
 
 /** What the page can do without. */
@@ -93,11 +100,15 @@ async function loadMore(path) {
 function view() {
   if (!id) return html`<h1>${t("e.nolink")}</h1><p>${t("e.nolink.about")}</p><p><a href="/">${t("e.home")}</a></p>`;
   if (state.isConcluded) return html`<h1>${t("e.concluded")}</h1><p>${t("e.concluded.about")}</p>${timelineLink()}`;
-  if (state.asksWho)
-    return html`<h1>${t("e.members")}</h1>${signIn.asksAddress ? html`<p>${t(state.wantsNames ? "named.members" : "e.members.about")}</p>` : nothing}${signIn.view()}`;
+  if (state.asksWho) return signInView();
   if (state.problem) return html`<h1>${t("e.trouble")}</h1>${notice({ kind: "bad", text: state.problem })}`;
   if (!state.election) return html`<h1>${t("e.loading")}</h1>`;
   return electionView(state.election);
+}
+
+function signInView() {
+  const [title, reason] = state.wantsNames ? ["named.list", "named.members"] : ["e.signin", "e.signin.about"];
+  return html`<h1>${t(title)}</h1>${signIn.isWaiting ? nothing : html`<p>${t(reason)}</p>`}${signIn.view()}`;
 }
 
 function electionView(election) {
@@ -262,9 +273,9 @@ const page = await openPage({
   view,
 });
 /** @type {SignIn | import("../ui/code-signin.mjs").CodeSignIn} */
-let signIn = new SignIn(page, signedIn);
+let signIn;
 const ballotFiles = new BallotFiles(page);
-const namedVotes = new NamedVotes(page, askWho);
+const namedVotes = new NamedVotes(page, askForNames);
 
 addEventListener("hashchange", () => location.reload());
 if (id) await load();

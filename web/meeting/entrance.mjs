@@ -1,12 +1,12 @@
 // The way into a meeting: what anybody may know of it, and the one sign-in, by mail, provider, letter or both.
 
-import { api, explain, readStatus, shortForm } from "../ui/api.mjs";
+import { api, explain, isStranger, readStatus, shortForm } from "../ui/api.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { signInProblem } from "../vote/screens.mjs";
-import { phaseOf, stateNotice } from "./state.mjs";
+import { phaseOf, stateNotice, strangerText } from "./state.mjs";
 
 /** All that a member needs after the sign-in: it comes while they type. */
 const loadSeat = () => import("./seat.mjs");
@@ -86,12 +86,12 @@ export class Entrance {
     this.problem = "";
     const readAt = api.seenIndex;
     const meeting = await shortForm(`/api/meetings/${this.id}`, "votes=titles").catch((error) => {
-      if (error.refusal !== "NotOnRoll") throw error;
+      if (!isStranger(error) && error.refusal !== "NotOnRoll") throw error;
     });
     const voters = meeting?.list.voters ?? [];
     const holder = voters.find(({ id }) => id === this.letter?.voter);
     if (this.letter && !holder) return this.#door.askAgain(t("code.both.other", { email: api.user.email }));
-    if (!voters.length) return this.#startOver(`${t("meeting.stranger")}. ${t("meeting.stranger.text")}`);
+    if (!voters.length) return this.#startOver(strangerText());
     if (!holder && voters.every(({ key }) => key)) return this.#door.askAgain(t("code.needed"));
     this.page.help = { name: meeting.organised_by, contact: this.shown.contact ?? meeting.contact };
     const { Seat } = await loadSeat();

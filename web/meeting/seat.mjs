@@ -5,7 +5,7 @@ import { bestStore } from "../lib/client/store.mjs";
 import { signAttendance } from "../lib/client/voting-code.mjs";
 import { isNamed } from "../lib/scheme/name.mjs";
 import { loadVoting } from "../lib/scheme/voter.mjs";
-import { api, explain, isSignedOut, recoverFrom, shortForm } from "../ui/api.mjs";
+import { api, explain, isSignedOut, isStranger, recoverFrom, shortForm } from "../ui/api.mjs";
 import { ask } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { follow, oneAtATime, pauseMs } from "../ui/live.mjs";
@@ -15,6 +15,7 @@ import { mayPass, online } from "../vote/paper.mjs";
 import { announcements } from "./announcements.mjs";
 import { HallReader } from "./reader.mjs";
 import { Round } from "./round.mjs";
+import { strangerText } from "./state.mjs";
 import { seatView } from "./views.mjs";
 
 /**
@@ -217,7 +218,7 @@ export class Seat extends Work {
       try {
         return await this.#read();
       } catch (error) {
-        if (!mayPass(error)) return this.startOver(explain(error).text);
+        if (!mayPass(error)) return this.#refused(error);
         recoverFrom(error);
         await online(Math.max(error.waitS ?? 0, pauseMs(failures) / 1000));
       }
@@ -228,14 +229,19 @@ export class Seat extends Work {
     const readAt = api.seenIndex;
     const meeting = await shortForm(`/api/meetings/${this.id}`, "votes=titles");
     this.#take(meeting, readAt);
-    if (!this.members.length) return this.startOver(`${t("meeting.stranger")}. ${t("meeting.stranger.text")}`);
+    if (!this.members.length) return this.startOver(strangerText());
     if (meeting.list.proxies || this.proxies) await this.readProxies();
     await this.round?.readAgain();
   }
 
+  /** @param {unknown} error */
+  #refused(error) {
+    this.startOver(isStranger(error) ? strangerText() : explain(error).text);
+  }
+
   /** @param {boolean} isLive @param {unknown} [refusal] */
   #link(isLive, refusal) {
-    if (refusal) return this.startOver(explain(refusal).text);
+    if (refusal) return this.#refused(refusal);
     if (isLive) for (const key of ["error.offline", "error.server", "error.unanswered"]) this.dismiss(t(key));
     if (isLive && !this.isLive) api.confirm(); // A server that was away may have lost the login.
     this.isLive = isLive;

@@ -9,6 +9,9 @@ import { html, nothing } from "../ui/page.mjs";
 /** "planned", "running", "adjourned" or "ended". @param {any} meeting Its status. */
 export const phaseOf = (meeting) => (meeting?.adjourned_at ? "adjourned" : meeting?.state);
 
+/** For a login that has no place in the meeting. */
+export const strangerText = () => `${t("meeting.stranger")}. ${t("meeting.stranger.text")}`;
+
 /** Nothing while it runs. @param {any} meeting Its status. @param {string | null} [place] Of its next sitting. */
 export function stateNotice(meeting, place) {
   const [state, opens] = [phaseOf(meeting), meeting?.opens_at];

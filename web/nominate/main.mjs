@@ -78,7 +78,7 @@ function show(asking) {
 async function signedIn() {
   try {
     await member?.load();
-    const shown = member?.list?.call; // Before the sign-in, a server for members has left out all texts.
+    const shown = member?.list?.call; // Before the sign-in, an unpublished call has no texts.
     if (shown) page.help = { name: shown.organised_by, contact: shown.contact };
     [signIn, problem] = [null, ""];
     page.turn();
@@ -97,7 +97,7 @@ function view() {
   }
   const form = signIn ? null : member?.formView();
   if (form) return form;
-  const forOutsiders = signIn?.asksAddress ? t("refused.MembersOnly") : nothing;
+  const forOutsiders = signIn?.asksAddress && !problem ? t("refused.MembersOnly") : nothing;
   return html`
     <h1>${t("nominate.title")}</h1>
     <p class="lead">${shown.version ? asWritten(shown.title) : forOutsiders}</p>

@@ -1,7 +1,7 @@
 // @ts-check
 // A teller's page: /teller/#ID. It has the raised hands and paper slips of a meeting's current vote, and nothing else.
 
-import { api, explain, isSignedOut, Refused } from "../ui/api.mjs";
+import { api, explain, isSignedOut, isStranger, Refused } from "../ui/api.mjs";
 import { button, notice } from "../ui/components.mjs";
 import { openConsolePage } from "../ui/console-page.mjs";
 import { t } from "../ui/i18n.mjs";
@@ -55,8 +55,8 @@ function stop(error) {
   station = null;
   signIn = new SignIn(page, enter, "");
   const isRefusal = error instanceof Refused;
-  const isStranger = isRefusal && error.refusal === "NotOrganiser";
-  const text = isStranger ? t("teller.stranger", { email: api.user?.email ?? "" }) : error && explain(error).text;
+  const isNoTeller = isStranger(error) || (isRefusal && error.refusal === "NotOrganiser");
+  const text = isNoTeller ? t("teller.stranger", { email: api.user?.email ?? "" }) : error && explain(error).text;
   problem = text && !isSignedOut(error) ? { text: String(text), isRefusal } : null;
   page.turn();
 }

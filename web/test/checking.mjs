@@ -4,7 +4,7 @@
 import { anonymous } from "../lib/client/account.mjs";
 import { bestStore } from "../lib/client/store.mjs";
 import { loadVoting } from "../lib/scheme/voter.mjs";
-import { api, isOutsider, readStatus } from "../ui/api.mjs";
+import { api, isOutsider } from "../ui/api.mjs";
 import { CodeSignIn } from "../ui/code-signin.mjs";
 import { t } from "../ui/i18n.mjs";
 import { openLog } from "../ui/open-log.mjs";
@@ -75,13 +75,16 @@ export class Checking extends Work {
 
   /** Does the work, and asks who the reader is only if the server wants to know. @param {() => Promise<void>} work */
   #asMember(work) {
-    return this.try(() => work().catch((error) => (isOutsider(error) ? this.#askWho(work) : Promise.reject(error))));
+    return this.try(() =>
+      work().catch((error) => (isOutsider(error) ? this.#askWho(work, error) : Promise.reject(error))),
+    );
   }
 
-  /** @param {() => Promise<void>} work What follows the sign-in. */
-  async #askWho(work) {
-    const { way, organiser_key: hasCodes, fingerprint } = await readStatus(`/api/elections/${this.id}`, api);
+  /** @param {() => Promise<void>} work What follows the sign-in. @param {unknown} [refusal] */
+  async #askWho(work, refusal) {
+    const { way, organiser_key: hasCodes, fingerprint } = await api.get(`/api/elections/${this.id}/sign-in`);
     const mail = new SignIn(this.page, work);
+    mail.showRefusal(refusal);
     const options = { election: { id: this.id, fingerprint }, mail: way === "code" ? undefined : mail };
     this.signIn = hasCodes ? new CodeSignIn(this.page, work, options) : /** @type {any} */ (mail);
     this.show("signIn");

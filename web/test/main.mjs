@@ -50,7 +50,7 @@ const loading = (checking) => html`<h1>${t("test.checker")}</h1>
 /** @param {Checking} checking */
 const signIn = (checking) => html`
   <h1>${t(checking.definition ? "test.recorded" : "test.checker")}</h1>
-  ${checking.definition ? nothing : html`<p>${t("refused.MembersOnly")}</p>`}
+  ${checking.definition ? nothing : html`<p>${t("test.signin")}</p>`}
   <div class="card">${checking.signIn?.view()}</div>
   ${checking.definition ? html`<div class="actions">${againButton(checking)}</div>` : nothing}
 `;

@@ -1,6 +1,6 @@
 // A trustee's page: /trustee/#ID. Three steps, each with its state.
 
-import { api, explain, Refused } from "../ui/api.mjs";
+import { api, explain, isStranger, Refused } from "../ui/api.mjs";
 import { button, notice } from "../ui/components.mjs";
 import { openConsolePage } from "../ui/console-page.mjs";
 import { t } from "../ui/i18n.mjs";
@@ -45,9 +45,9 @@ async function enter() {
     page.help = { name: duties.election.organised_by, contact: duties.election.current_contact };
     problem = null;
   } catch (error) {
-    const isStranger = error.message === "stranger";
-    const text = isStranger ? t("trustee.stranger", { email: api.user.email }) : explain(error).text;
-    problem = { text, isRefusal: isStranger || error instanceof Refused };
+    const isNoTrustee = error.message === "stranger" || isStranger(error);
+    const text = isNoTrustee ? t("trustee.stranger", { email: api.user.email }) : explain(error).text;
+    problem = { text, isRefusal: isNoTrustee || error instanceof Refused };
   }
   page.turn();
 }

@@ -2,7 +2,7 @@
 // The PDFs that come with an election. A file is handed to the reader only if it has the hash that the election names.
 
 import { hex } from "../lib/format/bytes.mjs";
-import { api, explain, Refused } from "./api.mjs";
+import { api, explain, isOutsider, Refused } from "./api.mjs";
 import { asWritten } from "./components.mjs";
 import { saveFile } from "./files.mjs";
 import { locale, t } from "./i18n.mjs";
@@ -28,7 +28,7 @@ async function download(election, { name, sha256 }) {
     saveFile(/\.pdf$/i.test(name) ? name : `${name}.pdf`, new Blob([content]), "application/pdf");
     return "";
   } catch (error) {
-    const isPrivate = error instanceof Refused && ["NotAuthenticated", "NotOnRoll"].includes(error.refusal ?? "");
+    const isPrivate = isOutsider(error) || (error instanceof Refused && error.refusal === "NotOnRoll");
     return isPrivate ? t("attachment.private") : explain(error).text;
   }
 }

@@ -34,7 +34,7 @@ export class CodeSignIn extends Work {
   isForged = false;
   #typed = "";
   #isScanned = false;
-  /** The election in whose log the refused code is, as a node shows it. */
+  /** The election of the refused code. Only a published one names whom to ask. */
   #home = null;
 
   /**
@@ -116,11 +116,7 @@ export class CodeSignIn extends Work {
     const code = this.#read();
     const { places } = await this.account.signInWithCode(code, this.election?.id).catch(async (error) => {
       const id = error.election ?? this.election?.id;
-      if (id)
-        this.#home = await api.get(`/api/elections/${id}/status`).then(
-          (shown) => ({ ...shown, id }),
-          () => null,
-        );
+      if (id) this.#home = { ...(await api.get(`/api/elections/${id}/status`).catch(() => null)), id };
       throw error;
     });
     // Only now: the code of another election has another organiser too, and gets other words.

@@ -4,7 +4,7 @@
 import { blankMeansAbstain } from "../lib/counting/conditions.mjs";
 import { traitsOf } from "../lib/counting/traits.mjs";
 import { formOf, nameOf as markName, marksOf, namesLine, ranksOf } from "../vote/answers.mjs";
-import { api, explain, isSignedOut } from "./api.mjs";
+import { api, explain, isOutsider, isSignedOut } from "./api.mjs";
 import { asWritten, notice } from "./components.mjs";
 import { locale, parts, t } from "./i18n.mjs";
 import { html, nothing } from "./page.mjs";
@@ -140,8 +140,8 @@ export class NamedVotes {
     try {
       this.#lists.set(id, await readNamedVotes(id));
     } catch (/** @type {any} */ error) {
-      const isStranger = isSignedOut(error) || error.refusal === "NotOnRoll";
-      this.#problems.set(id, isStranger ? t("named.members") : explain(error).text);
+      const isForbidden = isOutsider(error) || error.refusal === "NotOnRoll";
+      this.#problems.set(id, isForbidden ? t("named.members") : explain(error).text);
       if (isSignedOut(error)) await this.onSignedOut(error);
     }
     this.page.update();

@@ -1,6 +1,6 @@
 // Signing in with a mailed code: an address, the code, and on pages that need a role the password, if there is one.
 
-import { api, isSignedOut, needsRole, Refused } from "./api.mjs";
+import { api, isSignedOut, isStranger, needsRole, Refused } from "./api.mjs";
 import { button, field, notice } from "./components.mjs";
 import { has, locale, parts, plainDigits, t } from "./i18n.mjs";
 import { html, nothing } from "./page.mjs";
@@ -68,6 +68,13 @@ export class SignIn extends Work {
         </div>
       </form>
     `;
+  }
+
+  /** Shows the present login's address with its refusal, if it has no part in the vote. @param {unknown} error */
+  showRefusal(error) {
+    if (!isStranger(error)) return;
+    this.email = api.user?.email ?? "";
+    this.problem = this.#provider.problem = super.explain(error);
   }
 
   /** Says why somebody who came with a personal link is asked for an address. Few do, so the words come only then. */
@@ -214,6 +221,7 @@ export class SignIn extends Work {
   }
 
   explain(error) {
+    if (isStranger(error)) this.#startOver();
     if (isSignedOut(error)) this.#user = null;
     this.#asksPassword ||= error.refusal === "PasswordNeeded";
     return super.explain(error);

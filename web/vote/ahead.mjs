@@ -2,7 +2,7 @@
 // under way while the other modules still load.
 
 import { bestStore } from "../lib/client/store.mjs";
-import { api, Refused, readStatus } from "../ui/api.mjs";
+import { api, Refused } from "../ui/api.mjs";
 import { askWords, wantedLanguage } from "../ui/i18n.mjs";
 
 export const AREAS = ["vote"];
@@ -27,10 +27,10 @@ election.catch(() => {}); // The booth tells.
 /** What this browser keeps of votes. */
 export const store = bestStore("ballots");
 
-/** What the API shows of an election to whoever is signed in; its status at least, which it tells anybody. */
+/** What the API shows of an election to whoever is signed in, or else what it tells anybody for the sign-in. */
 export function lookAt(id) {
   return api.get(`/api/elections/${id}`).catch((error) => {
     if (!(error instanceof Refused)) throw error;
-    return readStatus(`/api/elections/${id}`, api);
+    return api.get(`/api/elections/${id}/sign-in`);
   });
 }

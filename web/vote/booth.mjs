@@ -1,6 +1,6 @@
 // What the booth knows and does. Each screen shows it; "recorded" is true only of a verified receipt.
 
-import { anonymous, isOutsider, readStatus } from "../lib/client/account.mjs";
+import { anonymous, isOutsider, isStranger, readStatus } from "../lib/client/account.mjs";
 import { NoAnswer, Refused } from "../lib/client/nodes.mjs";
 import { alone, lostRecordOf, lostVotes, partOf } from "../lib/client/store.mjs";
 import { TRUSTEE_SCHEME } from "../lib/scheme/name.mjs";
@@ -355,7 +355,7 @@ export class Booth extends Paper {
     if (this.wantsCount) return this.#findInCount();
     if (this.email !== api.user.email) this.#beginAnew();
     this.problem = "";
-    this.shown = await api.get(`/api/elections/${this.id}`);
+    this.shown = await this.#readElection();
     const { status, on_roll: isInvited } = this.shown;
     await this.#allowProxies();
     if (isInvited) await this.proxies?.load();
@@ -388,6 +388,16 @@ export class Booth extends Paper {
     return this.#showBallot(elector, standing === "begun");
   }
 
+  /** The election as this login sees it. A stranger to an unpublished one learns only how far it is. */
+  async #readElection() {
+    try {
+      return await api.get(`/api/elections/${this.id}`);
+    } catch (error) {
+      if (!isStranger(error)) throw error;
+      return { ...(await api.get(`/api/elections/${this.id}/sign-in`)), voters: [] };
+    }
+  }
+
   async #showBallot(elector, isBegun) {
     const voter = await this.voter();
     try {
@@ -417,8 +427,7 @@ export class Booth extends Paper {
     const { screen, member } = this;
     if (this.isBusy || ["loading", "sending", "counted", "inclusion"].includes(screen)) return;
     const isSignedIn = this.#mayNameVoter && this.email === api.user.email && Boolean(this.shown?.voters);
-    const path = `/api/elections/${this.id}`;
-    const fresh = await (isSignedIn ? api.get(path) : this.#status()).catch(() => null);
+    const fresh = await (isSignedIn ? this.#readElection() : this.#status()).catch(() => null);
     if (!fresh || this.isBusy || screen !== this.screen || member !== this.member) return;
     this.#noteCorrections(fresh);
     if (!isSignedIn) await this.#takeStatus(fresh);

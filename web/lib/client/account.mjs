@@ -348,11 +348,14 @@ export class Account {
 export const isSignedOut = (error) =>
   error instanceof Refused && ["NotAuthenticated", "InvalidToken"].includes(error.refusal);
 
-/** Whether only another sign-in can help: nobody is signed in, or a server for members does not know this login. */
-export const isOutsider = (error) => isSignedOut(error) || error?.refusal === "MembersOnly";
+/** Whether somebody is signed in who has no part in the vote or meeting, which is not published. */
+export const isStranger = (error) => error?.refusal === "NotAReader";
+
+/** Whether only another sign-in can help: nobody is signed in, or this login may not read the vote or the log. */
+export const isOutsider = (error) => isSignedOut(error) || isStranger(error) || error?.refusal === "MembersOnly";
 
 /**
- * The status of the election or meeting at `path`. A server for members tells outsiders only what a sign-in needs.
+ * The status of the election or meeting at `path`. Unless it is published, outsiders get only what a sign-in needs.
  * @param {string} path @param {Pick<Account, "get">} account @returns {Promise<any>}
  */
 export const readStatus = (path, { get }) =>

@@ -1,13 +1,14 @@
 // The projector's page: /meeting/screen/#ID. It reads the meeting's stream, which has no draft, no name and no partial count.
 
 import { memory } from "../../lib/client/account.mjs";
-import { api, explain, isForMembers, isOutsider, shortForm } from "../../ui/api.mjs";
+import { api, explain, isOutsider, isStranger, shortForm } from "../../ui/api.mjs";
 import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { follow, oneAtATime } from "../../ui/live.mjs";
 import { joinOtherTabs } from "../../ui/other-tabs.mjs";
 import { html, nothing, openPage } from "../../ui/page.mjs";
 import { SignIn } from "../../ui/signin.mjs";
+import { strangerText } from "../state.mjs";
 import { fit } from "./fit.mjs";
 import { wallAnnouncements, wallView } from "./wall.mjs";
 
@@ -18,7 +19,6 @@ const id = location.hash.slice(1);
 const wall = { id, known: {}, isLive: true, aheadMs: 0 };
 /** @type {SignIn | null} */
 let signIn = null;
-let needsMember = false;
 let problem = "";
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let fading;
@@ -41,14 +41,14 @@ function listen() {
   follow(id || "-", hear, (isLive, refusal) => {
     wall.isLive = isLive;
     if (isOutsider(refusal)) askWho();
-    problem = refusal && !isOutsider(refusal) ? explain(refusal).text : "";
+    if (isStranger(refusal)) problem = strangerText();
+    else problem = refusal && !isOutsider(refusal) ? explain(refusal).text : "";
     show();
   });
 }
 
 /** Takes the login of a console in the same browser, and otherwise asks for one. */
 async function askWho() {
-  needsMember = await isForMembers().catch(() => false);
   if (!api.user) {
     await joinOtherTabs(useConsoleLogin);
     if (api.user) return listen();
@@ -80,28 +80,23 @@ const readPlace = oneAtATime(async () => {
   show();
 });
 
-/** A login that could vote or organise is not left on the hall's computer: it ends with this page. */
-async function signedIn({ roles }) {
-  const { list } = await shortForm(`/api/meetings/${id}`, "votes=titles").catch((error) => {
-    if (error.refusal !== "NotOnRoll") throw error;
-    return {}; // It has not begun, and this login has no part in it.
-  });
-  if (roles.length || list?.voters.length || list?.trustees.some(({ user }) => user)) {
-    const login = api.keep.load();
-    api.keep.save(null);
-    api.keep = memory();
-    api.keep.save(login);
-  }
+/** The login could vote or organise, so it is not left on the hall's computer: it ends with this page. */
+function signedIn() {
+  const login = api.keep.load();
+  api.keep.save(null);
+  api.keep = memory();
+  api.keep.save(login);
   signIn = null;
+  problem = "";
   listen();
 }
 
 function view() {
   if (wall.known.meeting && !signIn && !problem) return wallView(wall);
   return html`<h1>${t("meeting.title")}</h1>
-    ${problem ? notice({ kind: "bad", text: problem }) : nothing}
+    ${problem && !signIn?.isWaiting ? notice({ kind: "bad", text: problem }) : nothing}
     ${wall.isLive || signIn || problem ? nothing : notice({ kind: "warn", text: t("meeting.offline") })}
-    ${signIn ? html`<p>${t(needsMember ? "refused.MembersOnly" : "meeting.screen.signin")}</p><div class="card">${signIn.view()}</div>` : nothing}`;
+    ${signIn ? html`<p>${t("meeting.screen.signin")}</p><div class="card">${signIn.view()}</div>` : nothing}`;
 }
 
 function show() {
