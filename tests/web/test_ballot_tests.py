@@ -76,7 +76,7 @@ def polls(pages):
     polls = Polls(pages.town, pages.chromium)
     emails = [f"sceptic{number}@example.org" for number in range(16)]
     weights = {email: 1 + number % 2 for number, email in enumerate(emails)}
-    polls.id, _ = pages.town.run(open_mixnet(pages.town, weights, n=1, title="Spring meeting"))
+    polls.id, _ = pages.town.run(open_mixnet(pages.town, weights, n=1, title="Spring meeting", audience="everyone"))
     polls.emails = iter(emails)
     return polls
 
@@ -336,7 +336,7 @@ async def test_the_checker_says_that_a_text_which_is_cut_off_looks_like_cheating
 
 async def test_the_checker_points_out_a_written_name_that_looks_like_a_candidate(polls):
     board = Question("Who?", "plurality", ["Ada", "Bo"], 1, write_ins=1)
-    election, _ = await open_mixnet(polls.town, ["written@example.org"], [board], n=1)
+    election, _ = await open_mixnet(polls.town, ["written@example.org"], [board], n=1, audience="everyone")
     eid = unb64((await polls.town.organiser.election(election))["eid"])
     lookalike = "b\N{CYRILLIC SMALL LETTER O}"
     async with polls.at(f"/test/#{b64(election)}", "phone") as checker:
@@ -347,7 +347,7 @@ async def test_the_checker_points_out_a_written_name_that_looks_like_a_candidate
 async def test_a_withdrawal_during_the_review_seals_anew(polls):
     town, email = polls.town, "withdrawal@example.org"
     board = Question("Who?", "plurality", ["Ada", "Bo", "Cy", "Di"], 1)
-    election, _ = await open_mixnet(town, [email], [board], n=1)
+    election, _ = await open_mixnet(town, [email], [board], n=1, audience="everyone")
     async with polls.phone() as phone, polls.at(f"/test/#{b64(election)}", "phone") as checker:
         page = await polls.enter(phone, email, f"{polls.url}/vote/#{b64(election)}")
         first = await review(page, "Ada")
@@ -412,7 +412,7 @@ async def test_a_holder_with_a_code_checks_her_proxy_in_a_single_file(polls, tmp
 async def test_a_further_round_has_tests_of_its_own(polls):
     town, emails = polls.town, ["round1@example.org", "round2@example.org"]
     question = Question("Who?", "plurality", FRUIT.options, 1, {"needs": ">1/2", "ties": "open"})
-    first, trustees = await open_mixnet(town, emails, [question], n=1)
+    first, trustees = await open_mixnet(town, emails, [question], n=1, audience="everyone")
     for email, answer in zip(emails, ["Apple", "Banana"], strict=True):
         async with polls.phone() as phone:
             page = await polls.enter(phone, email, f"{polls.url}/vote/#{b64(first)}")
@@ -457,7 +457,7 @@ async def test_the_checker_works_without_a_camera_and_names_what_it_cannot_check
         await checker.wait_for_selector("text=The camera cannot be used")
         await paste(checker, "hello")
         await checker.wait_for_selector("text=not a whole test")
-    blind = await polls.town.open_for(["blind@example.org"])
+    blind = await polls.town.open_for(["blind@example.org"], audience="everyone")
     async with polls.at(f"/test/#{b64(blind)}") as checker:
         await checker.wait_for_selector("text=cannot be tested")
     async with polls.at(f"/test/#{b64(bytes(16))}") as checker:

@@ -48,7 +48,7 @@ class Hall:
         await self.phone.wait_for_selector("text=to take part in the votes")
         await look(self.phone, "arriving")
         await arrive(self.phone)
-        await sign_in(self.town, self.wall, "wall@hall.example")  # Any login will do, and it outlasts a reload.
+        await sign_in(self.town, self.wall, ANN)
         await self.wall.wait_for_selector("text=Present: 1 of 3")
         await look(self.wall, "wall-lobby")
         assert "accounts" not in await self.wall.content()
@@ -81,6 +81,7 @@ class Hall:
     async def all_read_the_verdict(self, election: bytes) -> None:
         await self.town.organiser.close(election)
         await self.wall.reload()
+        await sign_in(self.town, self.wall, ANN)  # No login is left on the hall's computer.
         for page in (self.phone, self.wall):
             await page.wait_for_selector(".winner:has-text('Carried')")
         await look(self.phone, "verdict")

@@ -11,6 +11,7 @@ from tests.stories.people import confirm, look, press, says
 from tests.support import node
 from tests.support.drafting import Committee, contest
 from tests.support.nominating import NAMES, Society
+from tests.support.pages.booth import sign_in
 from tests.support.pages.club import club as club
 from tests.web.console import signed_in
 from tests.web.controls import go
@@ -244,6 +245,7 @@ async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(
         await confirm(page, "Tell the members")
         await says(page, "If the result changes, tell the members again.", " sent.")
     async with club.at(f"/e/#{election}", "phone") as page:
+        await sign_in(page, club.town, "ida@officers.example")
         await says(page, "No vote was needed", "Only the committee can read the result")
         await look(page, "concluded-outsider")
 

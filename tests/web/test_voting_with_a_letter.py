@@ -66,8 +66,8 @@ async def test_three_taps_and_one_a_choice_no_request_has_the_code_and_a_member_
 
 async def test_a_code_that_is_mistyped_ended_used_or_of_another_election_gets_its_own_words(pages):
     election, other = (
-        await Coded.opened(pages.town, **ABOUT),
-        await Coded.opened(pages.town, contact="+44 20 7946 0000"),
+        await Coded.opened(pages.town, audience="everyone", **ABOUT),
+        await Coded.opened(pages.town, audience="everyone", contact="+44 20 7946 0000"),
     )
     await election.replace_code(election.voters[0])
     await election.take_credential(election.voters[1])
@@ -110,7 +110,7 @@ async def test_another_organisers_key_or_way_than_the_letters_stops_the_vote(pag
     async with pages.at(link_of(election, 0, "both"), "phone") as page:
         await page.wait_for_selector("text=Do not vote here")
         assert await flaws(page) == []
-        await page.route("**/status", lie)  # The definition in the log gives it away.
+        await page.route("**/sign-in", lie)  # The definition in the log gives it away.
         await page.evaluate("sessionStorage.clear()")
         await page.reload()
         await typed(page, code_of(election, 0, "both"))
