@@ -1,20 +1,21 @@
 """Who gets to see a vote on the members' pages, on a server whose log is public and on one that keeps it for members."""
 
+import os
+
 import pytest
 from playwright.async_api import Page, expect
 
 from ballot.ledger.format.base64url import b64
-from ballot.voting import codes
 from tests.support.coded import Coded
 from tests.support.in_process import InProcessCluster
 from tests.support.mix_town import open_mixnet
 from tests.support.nominating import Society
 from tests.support.pages.booth import sign_in, vote
-from tests.support.pages.links import picture
+from tests.support.pages.letters import code_of
 from tests.support.pages.phones import called
 from tests.support.town import running_town
 from tests.web.polls import recorded
-from tests.web.shots import MISSING, PROGRAM, Pages, browser
+from tests.web.shots import MISSING, PROGRAM, SIZES, Pages, browser, flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.skipif(not PROGRAM, reason=MISSING)]
 
@@ -43,10 +44,20 @@ def addresses(town, *names: str) -> list[str]:
     return [f"{name}{next(town.numbers)}@example.org" for name in names]
 
 
+async def look(page: Page, name: str) -> None:
+    assert await flaws(page) == []
+    if folder := os.environ.get("SHOTS"):
+        viewport = page.viewport_size
+        for size, options in SIZES.items():
+            await page.set_viewport_size(options["viewport"])
+            await page.screenshot(path=f"{folder}/{name}-{size}.png", full_page=True)
+        await page.set_viewport_size(viewport)
+
+
 async def says(page: Page, text: str, picture_name: str = "") -> None:
     await expect(page.locator("main")).to_contain_text(text)
     if picture_name:
-        await picture(page, picture_name)
+        await look(page, picture_name)
 
 
 async def publish(town, election: bytes, audience: str = "everyone") -> None:
@@ -107,7 +118,7 @@ async def test_a_result_is_for_its_readers_until_it_is_published(pages, is_log_c
     await publish(town, election, "listed")
     async with pages.at("/") as page:
         await expect(page.locator(".example .winner")).to_contain_text("Apple")
-        await picture(page, "readers-home")
+        await look(page, "readers-home")
         await page.get_by_role("link", name="Harbour fees").click()
         await page.get_by_role("link", name="Check this result").click()
         await page.get_by_role("button", name="Check everything").click()
@@ -119,7 +130,7 @@ async def test_a_result_is_for_its_readers_until_it_is_published(pages, is_log_c
 
 async def test_a_letter_opens_the_page_of_its_own_vote_and_leads_there_from_another(pages):
     coded, other = await Coded.opened(pages.town), await Coded.opened(pages.town)
-    code = codes.make_code(coded.seed, coded.id, coded.voters[0], 1, bytes(32))
+    code = code_of(coded, 0)
     async with pages.at(f"/e/#{b64(other.id)}", "phone") as page:
         await page.fill("#voting-code", code)
         await page.get_by_role("button", name="Continue").click()

@@ -108,7 +108,11 @@ function view() {
 
 function signInView() {
   const [title, reason] = state.wantsNames ? ["named.list", "named.members"] : ["e.signin", "e.signin.about"];
-  return html`<h1>${t(title)}</h1>${signIn.isWaiting ? nothing : html`<p>${t(reason)}</p>`}${signIn.view()}`;
+  return html`<div class="column">
+    <h1>${t(title)}</h1>
+    ${signIn.isWaiting ? nothing : html`<p>${t(reason)}</p>`}
+    <div class="card">${signIn.view()}</div>
+  </div>`;
 }
 
 function electionView(election) {
