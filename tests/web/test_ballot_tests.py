@@ -373,7 +373,7 @@ async def test_a_withdrawal_during_the_review_seals_anew(polls):
 async def test_a_holder_with_a_code_checks_her_proxy_in_a_single_file(polls, tmp_path, way):
     town = polls.town
     emails = (f"giver-{way}@example.org", f"holder-{way}@example.org") if way == "both" else ()
-    election = await Coded.drafted(town, way, emails, scheme="mixnet", proxies=1)
+    election = await Coded.drafted(town, way, emails, scheme="mixnet", proxies=1, audience="everyone")
     await make_keys(town, await invite_trustees(town, election.id, 1))
     await election.open()
     member, holder, _ = map(b64, election.voters)

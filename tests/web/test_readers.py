@@ -1,4 +1,4 @@
-"""Who gets to see a vote on the members' pages, on a server whose log is public and on one that keeps it for members."""
+"""Who gets to see a vote on the members' pages, with a public log and with one that is kept for members."""
 
 import os
 
