@@ -25,7 +25,7 @@ from tests.support.town import PASSWORD, Town
 
 VOTERS = ("early", "holder", "late")
 FAR_AWAY = "2099-01-01T00:00:00Z"
-LASTING_FIELDS = ("title", "status", "scheme", "audience", "questions", "roll_size", "cast", "opens_at", "closes_at")
+LASTING_FIELDS = ("title", "status", "scheme", "questions", "roll_size", "cast", "opens_at", "closes_at")
 
 
 @dataclass

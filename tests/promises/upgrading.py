@@ -19,6 +19,7 @@ from tests.support.ledgers import submitted
 from tests.support.releases import EarlierCluster
 from tests.support.town import CROWDED, PASSWORD, PUBLIC, Town
 from tests.support.waiting import PATIENCE_S
+from tests.world.keys import GENERATE
 
 USERS = Path(__file__).with_name("earlier_users.py")
 
@@ -53,6 +54,11 @@ async def record_something(node):
     return await submitted(node, c.encode_command(c.PublishPages(os.urandom(16), os.urandom(32))))
 
 
+async def unshared_ballot_key():
+    """Generates a real key. The earlier release's process draws from the same prepared primes as this one."""
+    return await asyncio.to_thread(GENERATE, 2048)
+
+
 async def finish_open_election(cluster, nodes):
     """With today's programs, has the remaining voters vote at these nodes, counts the election and audits the log."""
     town = Town(cluster)
@@ -68,7 +74,7 @@ async def finish_open_election(cluster, nodes):
         assert 0 < len(waiting) < len(roll)
         for address in waiting:
             store = MemoryStore()
-            voter = Voter(await town.account(address), town.log(store=store), store)
+            voter = Voter(await town.account(address), town.log(store=store), store, unshared_ballot_key)
             await town.vote(voter, await voter.fetch_election(election))
         await town.counted(election)
         assert await town.cast_count(election) == len(roll)
