@@ -9,6 +9,7 @@ import pytest
 
 from ballot.client import code_file
 from ballot.client.chair import Chair
+from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import unb64
 from ballot.people.meeting_file import EXAMPLE
 from ballot.schemes.blind.commands import trustee_key
@@ -36,7 +37,7 @@ async def test_a_meeting_is_held_by_commands_alone(town: Town, tmp_path: Path, m
     tom = QuickShell(town, tmp_path, "tom@example.org", "trustee", "--url", town.cluster.nodes[0].url)
     chair = QuickShell(town, tmp_path, "chris@example.org", "meeting", "--login", str(tmp_path / "login"))
     clerk = QuickShell(town, tmp_path, chair.email, "organiser", "--login", str(tmp_path / "login"))
-    await town.account(chair.email)
+    chairs_account = await town.account(chair.email)
     await town.cluster.grant(chair.email, "organiser")
     planned = json.loads(EXAMPLE) | {"trustees": [{"name": "Tom", "email": "tom@example.org"}]}
     planned["votes"][0]["questions"][0]["groups"] = ["North"]
@@ -58,7 +59,7 @@ async def test_a_meeting_is_held_by_commands_alone(town: Town, tmp_path: Path, m
     opened = await chair.json("open", meeting, "--yes")
     assert opened["entitled"] == 1
     closing = asyncio.ensure_future(chair.run("close", meeting, "--yes"))
-    await town.organiser.wait_for(unb64(opened["vote"]), ["published"], PATIENCE_S)
+    await Organiser(chairs_account.api).wait_for(unb64(opened["vote"]), ["published"], PATIENCE_S)
     assert await keys_due(tom.in_new_process, meeting) == {"released": 1}
     assert "Are the accounts approved? Not carried" in (await closing)[0]
     await chair.run("end", meeting, "--yes")
@@ -93,7 +94,7 @@ async def test_with_codes_the_chair_signs_each_opening(town: Town, tmp_path: Pat
     ended = asyncio.ensure_future(attending.communicate(b"Yes\ny\n"))
 
     async def has_voted() -> bool:
-        return ended.done() or (await Chair(town.organiser_account.api, unb64(meeting)).show())["votes"][0]["cast"] == 1
+        return ended.done() or (await Chair(club.account.api, unb64(meeting)).show())["votes"][0]["cast"] == 1
 
     await until(has_voted)
     assert (await club.run("meeting", "close", meeting, *signed))["outcome"][0]["verdict"] == "carried"
