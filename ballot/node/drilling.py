@@ -10,14 +10,12 @@ from ..drills.runner import Drills, NotNow, Tell
 from ..http.deps import Pool, make_pool
 from ..http.plumbing.problems import Refused
 from ..ledger.client import LedgerClient
-from ..projections.elections import queries
+from ..projections.db.rows import column
 from ..redis_clients import make_redis
 from ..voting.drafts.documents import decode_draft
 from .config import Settings
 
-ANYBODY = bytes(16)
-"""Stands for a user who is signed in. Strangers see only elections for everyone."""
-MOST_OPEN = 1000
+_OPEN_DRAFTS = "select draft from elections where status = 'open' and draft is not null order by opened_at desc"
 
 
 def make_drills(
@@ -30,8 +28,8 @@ def make_drills(
 
     async def open_titles() -> Sequence[str]:
         async with db.connection() as connection:
-            page = await queries.list_seen(connection, ANYBODY, status="open", before=2**62, limit=MOST_OPEN)
-        return [decode_draft(seen.election.draft).title for seen in page if seen.election.draft is not None]
+            drafts = await column(connection, _OPEN_DRAFTS)
+        return [decode_draft(draft).title for draft in drafts]
 
     return Drills(parts, open_titles, tell)
 

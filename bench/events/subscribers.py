@@ -49,6 +49,7 @@ async def _measure(nodes: Nodes, parts: list[list[bytes]], subscribers: int, sec
     signed_in = nodes.town.organiser_account.api
     anonymous = Api(nodes.town.line)  # One login may open only a few streams of a status.
     [election] = (await signed_in.ask("GET", "/api/elections")).json()["elections"]
+    await signed_in.ask("PUT", f"/api/elections/{election['id']}/audience", {"audience": "everyone"})
     ledger_path = f"/api/ledger/events?election={election['id']}&kind=TallyPublished"
     status_path = f"/api/elections/{election['id']}/events"
     rates = await _in_pairs(ballots_per_second, signed_in, ledger_path, subscribers, pairs)

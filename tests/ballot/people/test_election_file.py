@@ -49,7 +49,7 @@ def test_an_old_encoding_is_named_and_read_once_it_is_stated(tmp_path: Path) -> 
 @pytest.mark.parametrize(
     ("old", "new", "said"),
     [
-        ('"audience"', '"closes_at": null, "audience"', "'closes_at' is there twice"),
+        ('"contact"', '"closes_at": null, "contact"', "'closes_at' is there twice"),
         ("T18:00:00+02:00", " 18:00", "write a time like 2027-06-18T18:00:00.02:00 - at `..closes_at`"),
         ('"method"', '"text": "Who?", "method"', "'text' is there twice"),
         ("tess@example.org", "tess", "the trustee 'Tess Teller': not an e-mail address"),
