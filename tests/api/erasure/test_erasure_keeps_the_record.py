@@ -64,16 +64,16 @@ def some_mail_bounces(monkeypatch):
     monkeypatch.setattr(MailboxMailer, "send", send_or_refuse)
 
 
-async def what_stays(server, account):
-    """What has been published of somebody, by title. Her own preview and an admin's must agree on it."""
+async def what_stays(server, account, unread=()):
+    """What has been published of somebody, by title. Her own preview lacks only the elections that are `unread`."""
     account.api.index = server.organiser_account.api.index
     own = await ask(account, "GET", "/api/auth/erase")
     admins = await ask(await server.admin(), "GET", f"/api/users/{b64(account.id)}/erase")
     told, known = (
         {row["title"]: row["public"] for row in seen["elections"] if row["public"]} for seen in (own, admins)
     )
-    assert told == known
-    return told
+    assert told == {title: words for title, words in known.items() if title not in unread}
+    return known
 
 
 class Club:
@@ -512,7 +512,7 @@ async def test_a_parent_with_a_ballot_for_each_class_is_one_person(server):
     assert "Eva Lind" not in stored(server)
 
 
-async def test_a_member_is_told_wherever_she_was_elected_without_a_vote_or_stood(server):
+async def test_an_admin_is_told_wherever_she_was_elected_or_stood_and_she_only_of_her_own_votes(server):
     account = await server.account()
     eve = RollMember(name=f"Eve Elm{next(server.numbers)}x", email=account.email)
     office = contest("Safety officer", eve.name, if_unopposed="elected")
@@ -526,4 +526,5 @@ async def test_a_member_is_told_wherever_she_was_elected_without_a_vote_or_stood
     await committee.opened(title="Council", contests=[contest("Delegate", eve.name, "Bo")])
     settled = await committee.draft(title="Officers", contests=[office])
     await settled.post("/conclude")
-    assert await what_stays(server, account) == {title: [eve.name] for title in ("Meeting", "Council", "Officers")}
+    unread = ("Council", "Officers")
+    assert await what_stays(server, account, unread) == {title: [eve.name] for title in ("Meeting", *unread)}

@@ -115,7 +115,7 @@ async def test_voters_are_erased_with_all_rounds_once_nothing_needs_them(server,
     assert leaves.email[::-1] not in stored(server)
     assert [voter["email"] async for voter in server.organiser.voters(other)] == [stays.email]
     assert (await leaves.me())["email"] == leaves.email
-    assert await refusal(vote.ask("GET", "", account=leaves)) == "MembersOnly"
+    assert await refusal(vote.ask("GET", "", account=leaves)) == "NotAReader"
     assert await server.organiser.results(vote.id) == results
     await until(lambda: [mail for mail in server.letters(to=deputy.email) if "were erased" in mail["Subject"]])
 

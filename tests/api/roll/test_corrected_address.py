@@ -71,7 +71,7 @@ class Club(Committee):
         await self.town.all_applied()
         assert (await self.town.ask("GET", "/api/ledger/entries", self.stranger)).status == 403
         for election in elections:
-            assert await refusal(ask(self.stranger, "GET", f"/api/elections/{election}/named-votes")) == "NotOnRoll"
+            assert await refusal(ask(self.stranger, "GET", f"/api/elections/{election}/named-votes")) == "NotAReader"
         assert (await ask(self.stranger, "GET", "/api/auth/erase"))["person"]["names"] == []
         await erase(self.stranger)
         await self.town.all_applied()

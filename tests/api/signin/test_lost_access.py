@@ -9,7 +9,7 @@ from ballot.http.signin.access import Access
 from ballot.ledger.format.base64url import b64
 from ballot.voting import orders
 from tests.support.coded import Coded
-from tests.support.drafting import Committee, question
+from tests.support.drafting import Committee, Vote, question
 from tests.support.in_process import InProcessCluster
 from tests.support.ledgers import scrubbed_town
 from tests.support.links import link_login, mailed_link
@@ -71,18 +71,20 @@ async def test_a_meetings_stream_ends_with_its_readers_access(server, is_erased)
     committee = await Committee.of(server)
     meeting = await committee.meeting()
     rolf = await server.account()
-    other_list = await committee.draft()
-    await other_list.post("/roll", voters=[{"email": rolf.email}])
-    [line] = [line for line in (await other_list.get("/roll"))["voters"] if line["email"] == rolf.email]
+    members = Vote(committee, meeting)
+    if is_erased:  # A running meeting holds back the erasure of its members, so he reads it as an observer.
+        await members.post("/committee", email=rolf.email, seat="observer")
+    else:
+        await members.post("/roll", voters=[{"email": rolf.email}])
     vote = await committee.add_vote(meeting, title="Strike", questions=[question("Leader", "Ada", "Bo")])
     await server.all_applied()
     path = f"/api/meetings/{meeting}/events"
     async with listening(rolf, path) as his_stream, listening(committee.voters[0], path) as members_stream:
         if is_erased:
-            await server.organiser_account.api.ask("DELETE", f"/api/elections/{other_list.id}")
             await rolf.api.ask("POST", "/api/auth/erase", {"refresh_token": rolf.refresh_token})
         else:
-            await committee.ask("DELETE", f"/elections/{other_list.id}/roll/{line['id']}")
+            [line] = [line for line in (await members.get("/roll"))["voters"] if line["email"] == rolf.email]
+            await committee.ask("DELETE", f"/elections/{meeting}/roll/{line['id']}")
         await vote.open()
         assert await read_until(members_stream, b"Strike")
         assert not await read_until(his_stream, b"Strike")
