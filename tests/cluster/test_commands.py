@@ -31,6 +31,7 @@ async def test_an_election_is_held_by_commands_alone(town: Town, tmp_path: Path)
     assert recorded["recorded"] > 0 and not recorded["again"] and "1. Ada (1)" in err
     assert "no result yet" in (await olga.run("results", name, status=1))[1]
     await olga.run("close", name, "--yes")
+    await olga.run("publish", name, "--yes")
     await town.attested(unb64(name))
     assert "Who shall chair the club? Ada" in (await olga.run("results", name))[0]
     assert "Who shall chair the club?,1,Ada,1,yes" in (await olga.run("results", name, "--csv"))[0]

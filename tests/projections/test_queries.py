@@ -131,18 +131,18 @@ async def test_elections_are_listed_newest_first_and_drafts_for_their_organiser_
         given = {"status": None, "role": None, "before": 1000, "limit": 10, **options}
         return [seen.election.drafted_at for seen in await queries.list_seen(connection, user, **given)]
 
-    assert await listed(connection, ANN) == [5, 4, 3]
+    assert await listed(connection, ANN) == [5, 4]
     assert await listed(connection, BOB) == [4, 3]
-    assert await listed(connection, ANN, limit=2) == [5, 4]
-    assert await listed(connection, ANN, before=4) == [3]
+    assert await listed(connection, ANN, limit=1) == [5]
+    assert await listed(connection, BOB, before=4) == [3]
     assert await listed(connection, ANN, status="open") == [4]
     assert await listed(connection, ANN, role="organiser") == [5, 4]
     assert await listed(connection, ANN, role="voter") == [4]
     assert await listed(connection, BOB, role="organiser") == [3]
     assert await listed(connection, BOB, role="organiser", status="open") == []
-    assert await listed(connection, DI) == [5, 4, 3]
+    assert await listed(connection, DI) == [5, 4]
     assert await listed(connection, DI, role="trustee") == [5, 4]
-    assert await listed(connection, WIM) == [4, 3]
+    assert await listed(connection, WIM) == []
 
 
 async def test_trustees_come_by_number_with_the_release_that_makes_their_modulus(

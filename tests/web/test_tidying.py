@@ -114,7 +114,7 @@ async def she_deletes_two_drafts(town, page, url, secretary):
     await organiser.mail(meeting, "invitation")
     await until(lambda: town.letters(to="gast@entwurf.example"))
     await page.goto(f"{url}/manage/#{b64(draft)}/summary")
-    await says(page, "Auch frühere Mitglieder haben Zugang")
+    await says(page, "Alle Mitglieder auf dieser Website, auch frühere")
     await look(page, "former-members")
     await choose_from_menu(page, "more", "Diesen Entwurf löschen")
     await expect(page.get_by_role("checkbox", name="Daten der Stimmberechtigten löschen")).to_be_checked()

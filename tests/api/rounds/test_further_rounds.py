@@ -153,9 +153,11 @@ async def test_a_limited_key_sets_the_dates_and_texts_of_a_round(committee):
         await script.ask("PATCH", path, change)
     shown = await runoff.get()
     assert (shown["closes_at"], shown["description"]) == ("2099-01-01T22:00:00Z", "Vote again.")
-    for change in ({"late_voters": True}, {"proxies": 1}, {"paper": True}, {"named": False}, {"audience": "listed"}):
+    for change in ({"late_voters": True}, {"proxies": 1}, {"paper": True}, {"named": False}):
         refusal = await refused(script.ask("PATCH", path, change | {"description": "And more."}))
         assert refusal.refusal == "OutOfScope", change
+    answer = (await script.ask("PATCH", path, {"audience": "listed"})).json()
+    assert answer["audience"] == "signed-in" and "not `listed`" in answer["warnings"][-1]
 
 
 async def test_a_limited_key_changes_neither_the_ballot_of_a_round_nor_a_nominee(committee):
