@@ -116,7 +116,9 @@ def test_a_voting_code_proves_whose_ballot_is_recorded(town, tmp_path):
     assert ada.recorded(lunch).fingerprint == sealed.fingerprint
 
     async def read_with_another_code():
+        await town.organiser.change_audience(election.id, "everyone")
         reader = await town.voter()
+        await town.caught_up()
         trusted = replace(await reader.fetch_election(election.id), voter=election.voters[0])
         trusted.voting.recorded_ballot(trusted, await reader.log.entry(index), election.voter_key(election.voters[1]))
 

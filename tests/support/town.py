@@ -367,12 +367,13 @@ class Town:
         await until(leads)
         return found[0]
 
-    async def attested(self, election: bytes) -> dict[str, Any]:
-        """The results as soon as every node has attested them."""
+    async def attested(self, election: bytes, reader: Account | None = None) -> dict[str, Any]:
+        """The results as soon as every node has attested them. Somebody else's election needs one of its readers."""
         found: dict[str, Any] = {}
+        organiser = Organiser(reader.api) if reader else self.organiser
 
         async def are_complete() -> bool:
-            found.update(await self.organiser.results(election))
+            found.update(await organiser.results(election))
             return len(found["attestations"]) == len(self.cluster.nodes)
 
         await until(are_complete)

@@ -57,7 +57,7 @@ async def test_a_reader_registers_logs_in_and_holds_an_election_with_the_example
         election = (await send_example(page, "draftElection"))["id"]
         for operation in ("addToRoll", "openElection", "election", "closeElection"):
             await send_example(page, operation, election)
-        await town.attested(unb64(election))
+        await town.attested(unb64(election), await town.admin())
         assert (await send_example(page, "results", election))["status"] == "tallied"
         await page.click("a:text-is('OpenAPI document')")
         await page.wait_for_url("**/api/openapi.json")

@@ -111,7 +111,7 @@ async def correct_and_close(club):
     assert shown["notice"] == "Grace has withdrawn."
     assert "--codes FILE" in await club.refused("organiser", "close", club.id, "--yes")
     await club.run(*club.act("close", "--yes"))
-    await club.town.attested(unb64(club.id))
+    await club.town.attested(unb64(club.id), club.account)
 
 
 async def only_the_file_knows_who_took_part(club):

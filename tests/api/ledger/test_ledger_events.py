@@ -190,7 +190,8 @@ async def test_the_example_projection_resumes_and_agrees_with_the_api(town, coun
     election = await town.open_for([voter.account.email for voter in voters])
 
     async def agrees():
-        views = [await town.ask("GET", f"/api/elections/{id_}", voters[0].account) for id_ in (counted, b64(election))]
+        paths = [f"/api/elections/{id_}" for id_ in (counted, b64(election))]
+        views = [await town.ask("GET", path, town.organiser_account) for path in paths]
         wanted = {(view.json["id"], view.json["cast"], view.json["status"] == "tallied") for view in views}
         with closing(sqlite3.connect(tmp_path / "turnout.db")) as database, suppress(sqlite3.OperationalError):
             return wanted <= set(database.execute("select id, ballots, counted from elections"))

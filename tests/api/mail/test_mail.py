@@ -158,9 +158,12 @@ async def test_an_organiser_sees_the_letter_tries_it_and_learns_how_long_it_take
 
 
 async def test_a_codes_mail_names_the_election_once_it_is_open(town: Town) -> None:
-    opened = (await town.opened([await town.voter()])).id
-    for election, is_named in ((opened, True), (await town.draft([]), False), (bytes(16), False)):
-        address = f"code{next(town.numbers)}@example.org"
+    addresses = [f"code{next(town.numbers)}@example.org" for _ in range(3)]
+    opened, draft = await town.open_for(addresses), await town.draft([])
+    await town.organiser.upload_roll(draft, addresses)
+    await town.caught_up()
+    for address, election in zip(addresses, (opened, draft, bytes(16)), strict=True):
+        is_named = election == opened
         await town.ask("POST", "/api/auth/code", body={"email": address, "election": b64(election)})
         await until(lambda: bool(town.letters(to=address)))  # noqa: B023
         title = f": {(await town.organiser.election(opened))['title']}" * is_named

@@ -117,12 +117,13 @@ async def test_the_agenda_is_shown_to_those_who_have_a_part(town: Town) -> None:
     ]
     assert shown[0]["organised_by"] == "The union"
     assert (await town.ask("GET", path, stranger)).status == 403
-    assert [(await town.ask("GET", path + what)).status for what in ("", "/events", "/status")] == [401, 401, 200]
+    assert [(await town.ask("GET", path + what)).status for what in ("", "/events", "/status")] == [401, 401, 401]
     for account, count in ((ann.voter.account, 1), (stranger, 0)):
         assert len((await town.ask("GET", "/api/meetings", account)).json["meetings"]) == count
     assert await refusal(Chair(ann.voter.account.api, chair.meeting).begin()) == "NotOrganiser"
     assert await refusal(anext(listen(stranger.api, votes[0]))) == "UnknownMeeting"
     await chair.begin()
+    await town.organiser.change_audience(chair.meeting, "everyone")
     await town.caught_up()
     assert (await town.ask("GET", path, stranger)).json["votes"] == []
 

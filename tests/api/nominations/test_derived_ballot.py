@@ -4,7 +4,6 @@ import asyncio
 
 import pytest
 
-from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import unb64
 from tests.support import node
 from tests.support.api.code_commands import club as club
@@ -45,7 +44,7 @@ async def test_a_derived_ballot_works_with_every_way_to_vote(town, club):
     for answer in ("No", "Kim"):
         (club.folder / f"{answer}.csv").write_text(f"count,weight,answer\n1,5,{answer}\n")
     await club.run(*club.act("paper ballots", "No.csv", "Kim.csv", "No.csv", "--yes"))
-    await Organiser(club.account.api).wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
+    await club.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
 
     export = await town.export()
     report = (await asyncio.to_thread(audited, export)).to_json()

@@ -74,7 +74,8 @@ async def test_texts_are_erased_by_the_nominee_with_a_member_and_all_at_once(tow
     await until(lambda: call.texts() == 1)
     await call.ask(call.organiser, "DELETE")
     await until(lambda: call.texts() == 0)
-    assert await refusal(call.ask(cy, "GET", "/own")) == "NoNominations"
+    assert await refusal(call.ask(cy, "GET", "/own")) == "NotAReader"
+    assert await refusal(call.ask(call.organiser, "GET")) == "NoNominations"
 
 
 async def test_without_a_contest_the_minutes_say_who_is_elected(town):

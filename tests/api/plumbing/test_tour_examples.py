@@ -95,6 +95,6 @@ async def test_each_operation_of_the_tour_answers_as_its_example_shows(town):
     await reader.send("election", token)
     await vote(reader, voter)
     await reader.send("closeElection", token, unsettled=PROGRESS)
-    await town.attested(unb64(reader.election))
+    await town.attested(unb64(reader.election), voter.account)
     await reader.send("results", token)
     assert reader.visited == set(TOUR)

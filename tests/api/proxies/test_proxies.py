@@ -239,4 +239,4 @@ async def test_by_commands_from_a_file_and_with_the_code_file(club: Club) -> Non
     await club.run(*club.cast("ada"))
     await club.run(*club.cast("ada"), f"--voter={given['member']['id']}")
     assert "As proxy for" in club.told
-    assert await club.town.cast_count(unb64(club.id)) == 2
+    assert (await club.organiser.election(unb64(club.id)))["cast"] == 2

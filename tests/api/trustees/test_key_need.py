@@ -21,7 +21,7 @@ async def needed_for(town: Town, election: bytes, kind: str) -> str | None:
 async def test_a_code_file_is_kept_for_the_count_for_a_copy_and_for_a_further_round(town: Town) -> None:
     coded = await Coded.opened(town)
     assert await needed_for(town, coded.id, "code_file") == "count"
-    assert await refusal(Organiser((await town.account()).api).key_need(coded.id)) == "NotOrganiser"
+    assert await refusal(Organiser((await town.account()).api).key_need(coded.id)) == "NotAReader"
     copy = unb64((await town.organiser.copy(coded.id))["id"])
     await coded.act(orders.CLOSING, "/close", {})
     await town.organiser.wait_for(coded.id, ["tallied"], PATIENCE_S)

@@ -35,7 +35,7 @@ async def test_members_are_ticked_off_and_their_ballots_are_counted(club: Club):
     assert await club.run(*ballots) == {"on_paper": 2, "final": True}
     assert "WARNING" in club.told
 
-    await club.town.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
+    await club.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
     [outcome] = (await club.run("organiser", "results", club.id))["outcome"]
     assert (outcome["verdict"], outcome["quorum"]["reached"]) == ("carried", 2)
     assert outcome["paper"] == {"ballots": 2, "votes": 2, "spoilt": 1, "could_change": True}
@@ -80,6 +80,6 @@ async def test_repeated_marks_are_summed_and_counted(club: Club):
     (club.folder / "ballots.csv").write_text("count,Bo,Ada\n1,1,2\n1,,3\n")
     await club.run(*club.act("paper ballots", "ballots.csv", "--yes"))
     assert "5  Ada" in club.told and "1  Bo" in club.told
-    await club.town.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
-    [count] = (await club.town.organiser.results(unb64(club.id)))["tally"]["questions"]
+    await club.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
+    [count] = (await club.organiser.results(unb64(club.id)))["tally"]["questions"]
     assert count["rounds"][0]["votes"] == {"0": 5, "1": 1}

@@ -10,6 +10,7 @@ from click.testing import CliRunner
 
 from ballot.cli import main
 from ballot.client import code_file
+from ballot.client.organiser import Organiser
 from ballot.client.wallet_folder import Wallet
 from ballot.people.election_file import EXAMPLE
 
@@ -32,6 +33,7 @@ class Club:
         account = self.account = await self.town.account()
         await self.town.cluster.grant(account.email, "organiser")
         await account.sign_in()
+        self.organiser = Organiser(account.api)
         Wallet(self.folder / "organiser").keep(email=account.email, login=account.kept)
         fields = {"trustees": [], "late_voters": True, "closes_at": later(1)} | more
         (self.folder / "election.json").write_text(json.dumps(json.loads(EXAMPLE) | fields))
