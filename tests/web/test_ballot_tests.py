@@ -317,8 +317,8 @@ async def test_the_invitation_leads_to_the_fingerprint_after_the_close(polls):
         await link.wait_for()
         await look(second, "test-closed")
         await link.tap()
-        await second.get_by_role("button", name="Show my recorded fingerprint").tap()
         await sign_in(second, town, email)
+        await second.get_by_role("button", name="Show my recorded fingerprint").tap()
         assert await fingerprint(second) == shown
 
 
