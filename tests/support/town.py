@@ -377,6 +377,8 @@ class Town:
             return len(found["attestations"]) == len(self.cluster.nodes)
 
         await until(are_complete)
+        if reader:  # An export must cover the count.
+            self.organiser_account.api.index = max(self.organiser_account.api.index, reader.api.index)
         return found
 
 

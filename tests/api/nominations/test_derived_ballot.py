@@ -46,7 +46,7 @@ async def test_a_derived_ballot_works_with_every_way_to_vote(town, club):
     await club.run(*club.act("paper ballots", "No.csv", "Kim.csv", "No.csv", "--yes"))
     await club.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
 
-    export = await town.export()
+    export = await town.export(club.account.api.index)
     report = (await asyncio.to_thread(audited, export)).to_json()
     with node.running_verifier() as verify:
         assert report["findings"] == [] and told(verify(export, None, ())) == told(report)
