@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
-from ballot.ledger.format.base64url import b64
+from ballot.ledger.format.base64url import b64, unb64
 from tests.stories.people import confirm, look, press, review, says, vote
 from tests.support.coded import in_days
 from tests.support.drafting import Committee, contest
@@ -54,6 +54,7 @@ async def test_an_old_link_gives_the_cause_and_leads_to_the_repeat_once_that_is_
         await says(phone, CAUSE, "The vote is being repeated")
         await look(phone, "restored-ballot")
         await vote(phone, ["Apple"])
+    await town.organiser.change_audience(unb64(repeat), "everyone")
     async with pages.at(f"/e/#{repeat}") as public:
         await says(public, CAUSE, "An unknown number of votes")
         await look(public, "restored-repeat")
