@@ -198,12 +198,12 @@ async def test_with_codes_ballots_are_signed_and_only_the_code_file_has_the_name
         "Cy Cole",
     ]
     await club.run(*club.act("close", "--yes"))
-    await town.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
+    await club.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
     [state] = (await club.run("voter", "status", "--wallet", "ada"))["elections"]
     assert (state["entry"], state["receipt_verifies"], state["on_board"]) == (cast["recorded"], True, True)
     minutes = await club.run(*club.act("minutes"))
     assert minutes["results"]["named"][0]["member"]["name"] == "Ada Abel"
-    assert "Ada Abel" not in str(await town.organiser.minutes(unb64(club.id)))
+    assert "Ada Abel" not in str(await club.organiser.minutes(unb64(club.id)))
     assert "Ada Abel · 007 Ada" in " ".join((await club.printed(*club.act("minutes"))).split())
 
     async def is_erased():
