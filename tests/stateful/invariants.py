@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 
-from ballot.client.api import Public, Refused
+from ballot.client.api import Refused
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64
 from ballot.voting.codes import voter_key
@@ -41,7 +41,8 @@ async def whoever_is_entitled_can_vote_or_is_told_whom_to_ask(club: Club, view: 
     waiting |= {proxy["member"]["id"] for proxy in view.proxies if proxy["holder"]["id"] in waiting}
     stuck = [row for row in view.entitled if not row["status"] and row["id"] not in offered]
     assert [row for row in stuck if not (club.is_meeting and row["id"] in waiting)] == [], "nobody can cast these"
-    assert (await Public(club.town.line).get(f"/api/elections/{b64(club.vote)}/status")).json()["contact"] == CONTACT
+    status = await club.office.clerk.api.ask("GET", f"/api/elections/{b64(club.vote)}/status")
+    assert status.json()["contact"] == CONTACT
 
 
 async def whoever_lost_a_role_has_lost_its_power(club: Club, view: View):
