@@ -59,7 +59,7 @@ class HttpSettings:
     where they send ballots, without anything that says who they are. `local`: a folder that only `ballot up` makes.
     `status_file`: where `ballot host` writes how its machine is.
     `trusted_proxies`: if there are any, only they and this machine may forward an address or read the metrics.
-    `members_only`: the log and its elections are shown only to people with a role, on a roll, or invited as trustees.
+    `members_only`: the log shows each caller only the elections that she reads. Otherwise anybody gets all of it.
     `provider`: the organisation's own sign-in. `accepted_recoveries`: the hashes of those that the pages follow.
     """
 

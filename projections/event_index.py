@@ -3,13 +3,14 @@
 The table has one sorted run of indexes for each election and kind. A page merges the beginnings of the wanted runs.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from ..ledger.format.entry import Entry, parse
 from ..ledger.store.lane import Lane, Statement, array
 from ..ledger.turns import in_turns
+from ..voting.extracts import SHARED_KINDS, Extract
 from ..voting.readable import EventFilter, named_election
-from .db.rows import Connection, column, select
+from .db.rows import BytesArray, Connection, column, select
 from .elections import queries
 
 WHOLE_LOG = b""
@@ -29,9 +30,9 @@ with recursive run as (
 select kind, index from run"""
 # With a limit that it cannot see, PostgreSQL follows the index instead of sorting a run that it believes to be short.
 _FIND = """
-select index from unnest(%(kinds)s::text[]) as wanted (kind), lateral (
+select index from unnest(%(elections)b::bytea[], %(kinds)s::text[]) as wanted (election, kind), lateral (
     select index from event_index
-    where election = %(election)b and kind = wanted.kind and index between %(first)s and %(last)s
+    where election = wanted.election and kind = wanted.kind and index between %(first)s and %(last)s
     order by index {order} limit (select %(limit)s)) as run
 order by index {order} limit %(limit)s"""
 # The other skipped entries are not void: their kind is unknown, or only their private part was passed over.
@@ -70,15 +71,31 @@ async def last_indexed(connection: Connection) -> int:
 
 
 async def find(
-    connection: Connection, wanted: EventFilter, first: int, last: int, limit: int, *, newest_first: bool = False
+    connection: Connection,
+    wanted: EventFilter,
+    first: int,
+    last: int,
+    limit: int,
+    extract: Extract | None = None,
+    *,
+    newest_first: bool = False,
 ) -> Sequence[int]:
-    """The indexes of up to `limit` matching entries between `first` and `last`, which must be indexed."""
-    if wanted == EventFilter():
+    """Finds up to `limit` matching entries between `first` and `last`, which must be indexed.
+
+    With an `extract`, which goes with no filter by election, it finds only those that the extract shows.
+    """
+    if wanted == EventFilter() and extract is None:
         indexes = range(last, first - 1, -1) if newest_first else range(first, last + 1)
         return indexes[:limit]
     kinds = wanted.kinds or await newest_by_kind(connection, wanted.election)
-    values = {"election": wanted.election, "kinds": list(kinds), "first": first, "last": last, "limit": limit}
+    runs = [(election, kind) for kind in kinds for election in _scopes(wanted, extract, kind)]
+    values: dict[str, object] = {"first": first, "last": last, "limit": limit}
+    values |= {"elections": BytesArray([election for election, _ in runs]), "kinds": [kind for _, kind in runs]}
     return await column(connection, _FIND.format(order="desc" if newest_first else "asc"), values)
+
+
+def _scopes(wanted: EventFilter, extract: Extract | None, kind: str) -> Iterable[bytes]:
+    return extract.elections if extract and kind not in SHARED_KINDS else [wanted.election]
 
 
 async def read(connection: Connection, indexes: Sequence[int]) -> list[tuple[Entry, bool]]:

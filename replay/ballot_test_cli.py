@@ -69,7 +69,7 @@ def ballot_test_command(
     pin = Pin(genesis)
     text = file.read()
     with failures(), login(email, source):
-        document = _proven_definition(open_source(source), election, pin.hash, accepted)
+        document = _proven_definition(open_source(source, election=election), election, pin.hash, accepted)
     definition = decode_definition(document)
     try:
         checked = scheme_named(definition.scheme).check_test(election, document, text)

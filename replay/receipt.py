@@ -10,13 +10,14 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from ..ledger.format.checkpoint import Checkpoint, read_note
-from ..ledger.format.entry import Entry, parse
+from ..ledger.format.entry import Entry, leaf_of, parse, split_labels
 from ..ledger.format.frame import parse_frame
 from ..ledger.format.members import ANNOUNCED, Membership, membership_of
 from ..ledger.format.receipt import Receipt, ReceiptError, verify
 from ..ledger.format.receipt import parse as parse_receipt
 from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.succession import CHANGES, Succession, SuccessionError, UnsignedRecovery
+from ..ledger.format.withheld import parse_leaf
 from ..voting.events import read_event
 from ..voting.scheme import scheme_casting, scheme_named, scheme_part
 from .audit.chain import read_header
@@ -24,7 +25,7 @@ from .audit.logtree import LogTree
 from .audit.scratch import Scratch
 from .audit.succession import Follower
 from .consistency import Older, RootAt, check_older, refused_as
-from .export.records import EntryRecord, Record
+from .export.records import EntryRecord, Record, WithheldRecord
 from .trail import BallotTrail
 
 
@@ -92,6 +93,8 @@ def check_in_export(
         for record in records:
             if isinstance(record, EntryRecord):
                 trail.take(reading.take(record), record)
+            elif isinstance(record, WithheldRecord):
+                reading.pass_over(record)
         confirmed = _check(receipt, reading.succession(), body, older, reading.tree.root)
         return replace(confirmed, on_board=trail.verdict())
     finally:
@@ -110,12 +113,13 @@ class _Reading:
         self.tree = LogTree(self.scratch)
         self._members: Follower | None = None
         self._differs = False
+        self._shown_labels = b""  # Those of the receipt's entry, once it was shown.
         self._recoveries: list[tuple[int, Membership]] = []
         self._unaccepted: UnsignedRecovery | None = None
 
     def take(self, record: EntryRecord) -> Entry:
         """Takes a record and returns its entry, as far as the header shows it."""
-        self.tree.append(record.header)
+        self.tree.append(leaf_of(record.header))
         entry = read_header(record.header)
         if entry is None:
             raise ReceiptError(f"entry {self.tree.size} of the export does not parse", "MalformedExport")
@@ -127,7 +131,18 @@ class _Reading:
             self._follow(_parsed(record), self._members)
         if self.tree.size == self._receipt.index + 1:
             self._differs = record.header != self._receipt.header
+            self._shown_labels = entry.labels
         return entry
+
+    def pass_over(self, record: WithheldRecord) -> None:
+        """Takes a withheld entry. The receipt's own may be one, if its holder no longer reads the election."""
+        self.tree.append(record.leaf)
+        with refused_as("MalformedExport", "the export: "):
+            entry = parse_leaf(self.tree.size, record.leaf)
+        if self._shown_labels in split_labels(entry.labels):
+            raise ReceiptError(f"the export withholds entry {entry.index} of this election", "MalformedExport")
+        if entry.index == self._receipt.index + 1:
+            self._differs = record.leaf != leaf_of(self._receipt.header)
 
     def _follow(self, entry: Entry, members: Follower) -> None:
         if entry.kind == RECOVERED:
@@ -201,6 +216,9 @@ def _check(
         raise ReceiptError("the header is not that of an entry at the receipt's index", "WrongPlace")
     if body is not None and not _commits(entry, receipt, body):
         raise ReceiptError("the recorded ballot is not this one", "OtherBallot")
+    if entry.labels and receipt.public:
+        with refused_as("MalformedReceipt"):
+            read_event(parse(receipt.header, receipt.public))  # It raises if the labels are wrong.
     consistent = None if older is None else check_older(older, receipt, checkpoint, succession, root_at)
     return Confirmed(
         index=entry.index,

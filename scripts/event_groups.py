@@ -20,7 +20,7 @@ GROUPS = {
     "meetings": "meetings agenda adjournment sittings roll_call guests exclusions retraction tellers unopposed",
     "mail": "mail reminders nomination_mail",
     "records": "audience retention erasing erasing_voters NominationsErased VotersKept ArchiveChanged",
-    "servers": "nodes forks accounts api_keys second_step TrusteeKeyOffered IdentityKeyEnrolled BrandingSet",
+    "servers": "nodes labelling forks accounts api_keys second_step TrusteeKeyOffered IdentityKeyEnrolled BrandingSet",
 }
 """The topics of each group, and single kinds and meanings. An event that is not named goes with its topic."""
 

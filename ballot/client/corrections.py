@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from ..ledger.format.base64url import b64
@@ -25,6 +26,7 @@ async def corrected(
     log: Log, election: TrustedElection, shown: Mapping[str, Any], *, as_member: bool = True
 ) -> TrustedElection:
     """The election with the `corrections` that a node has `shown`. Raises Untrusted, NoAnswer."""
+    prove = partial(log.told, fields={"eid": election.eid}, anonymously_of=b"" if as_member else election.eid)
     newest: dict[str, int] = {}
     candidacies: list[tuple[str, int]] = []
     with doubting("the corrections shown do not parse"):
@@ -35,10 +37,10 @@ async def corrected(
             elif one["kind"] in _CANDIDACIES:
                 candidacies.append((one["kind"], number_in(one, "index")))
     for kind, index in candidacies:
-        entry = await log.told(index, _CANDIDACIES[kind], {"eid": election.eid}, as_member=as_member)
+        entry = await prove(index, _CANDIDACIES[kind])
         election = _with_candidacy(election, entry, undo=kind == "reinstated")
     for kind in newest.keys() & _KINDS.keys():
-        entry = await log.told(newest[kind], _KINDS[kind], {"eid": election.eid}, as_member=as_member)
+        entry = await prove(newest[kind], _KINDS[kind])
         if kind == "notice":
             election = replace(election, notice=str(entry.fields.get("text")))
         elif kind == "resumed":

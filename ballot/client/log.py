@@ -1,17 +1,16 @@
-"""Reads the public log from nodes that may lie: every checkpoint and every entry is verified."""
+"""Reads the log from nodes that may lie: every checkpoint and every entry is verified."""
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from functools import partial
-from itertools import pairwise
 from typing import Any
 
 from ..ledger.format import receipt as receipts
 from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.checkpoint import Checkpoint, parse_body, read_note
-from ..ledger.format.entry import Entry, parse
-from ..ledger.format.proof import ProofError, leaf_hash, verify_inclusion
+from ..ledger.format.entry import Entry, leaf_hash_of, parse
+from ..ledger.format.proof import ProofError, verify_inclusion
 from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.succession import places
 from ..ledger.raft.quorum import has_majority
@@ -55,7 +54,7 @@ class Log:
         if isinstance(shown, dict) and (shown.get("old"), shown.get("new")) == (old, new):
             with doubting("the consistency proof"):
                 return [unb64(node) for node in shown["proof"]], number_in(shown, "members")
-        return await _consistency(self.public.get, old, new)
+        return await consistency_proof(self.public.get, old, new)
 
     async def believe(self, note: bytes) -> Checkpoint:
         """Verifies a note and returns its checkpoint.
@@ -110,16 +109,16 @@ class Log:
             receipt = receipts.parse(text)
             earlier = read_note(receipt.note)
         if earlier.size <= size:
-            proof, _ = await _consistency(self.public.get, earlier.size, size)
+            proof, _ = await consistency_proof(self.public.get, earlier.size, size)
             if self.trust.continues(earlier, proof):
                 return False
         index = receipt.index + 1
-        return index > size or await self._proven_leaf(index, checkpoint) != leaf_hash(receipt.header)
+        return index > size or await self._proven_leaf(index, checkpoint) != leaf_hash_of(receipt.header)
 
     async def _proven_leaf(self, index: int, checkpoint: Checkpoint) -> bytes:
         """Finds an entry's hash in the proof that adds it to the tree. Reading the entry may need a login."""
-        hashes, _ = await _consistency(self.public.get, index - 1, index)
-        proof = await _inclusion(self.public.get, index, checkpoint.size)
+        hashes, _ = await consistency_proof(self.public.get, index - 1, index)
+        proof = await inclusion_proof(self.public.get, index, checkpoint.size)
         for leaf in hashes:
             with suppress(ProofError):
                 verify_inclusion(leaf, index - 1, checkpoint.size, proof, checkpoint.root)
@@ -145,16 +144,20 @@ class Log:
 
         return await until(look, PATIENCE_S, f"no checkpoint covers entry {at_least} yet")
 
-    async def entry(self, index: int, *, as_member: bool = True) -> Entry:
-        """Entry `index`, proven to be in a log that a majority signed. Raises Untrusted, NoAnswer."""
+    async def entry(self, index: int, *, anonymously_of: bytes = b"") -> Entry:
+        """Returns entry `index`, proven to be in a log that a majority signed. Raises Untrusted, Refused, NoAnswer.
+
+        `anonymously_of`: it never sends a login, and names this eid instead. That is enough for some kinds.
+        """
         checkpoint = await self.checkpoint(index)
 
         def reaches(reply: Reply) -> None:
             if number_in(reply.json(), "last") < index:
                 raise NoAnswer(f"this node has not reached entry {index}")
 
-        reply = await self.public.get("/api/ledger/entries", {"from": index, "to": index}, reaches, as_member=as_member)
-        proof = await _inclusion(self.public.get, index, checkpoint.size)
+        query = {"from": index, "to": index} | ({"eid": b64(anonymously_of)} if anonymously_of else {})
+        reply = await self.public.get("/api/ledger/entries", query, reaches, as_member=not anonymously_of)
+        proof = await inclusion_proof(self.public.get, index, checkpoint.size)
         return self.trust.entry(*_only(reply, index), index, checkpoint, proof)
 
     async def proven(self, index: int, shown: Any) -> Entry:
@@ -165,52 +168,12 @@ class Log:
         self.offer(shown.get("consistency"))
         return self.trust.entry(header, public, index, await self.believe(note), proof)
 
-    async def told(self, index: int, kind: str, fields: Mapping[str, Any], *, as_member: bool = True) -> Entry:
+    async def told(self, index: int, kind: str, fields: Mapping[str, Any], *, anonymously_of: bytes = b"") -> Entry:
         """Entry `index`, which must be of this kind and say this. Raises Untrusted, NoAnswer."""
-        entry = await self.entry(index, as_member=as_member)
+        entry = await self.entry(index, anonymously_of=anonymously_of)
         if entry.kind != kind or any(entry.fields.get(name) != value for name, value in fields.items()):
             raise Untrusted(f"entry {index} is not the {kind} that was spoken of")
         return entry
-
-    async def after(self, entry: Entry, at_least: int) -> AsyncIterator[Entry]:
-        """All entries after this proven one, up to a checkpoint of `at_least` entries.
-
-        They are proven only once the last has come without an error. Raises Untrusted, Refused, NoAnswer.
-        """
-        last = await self.entry((await self.checkpoint(at_least)).size)
-        while entry.index < last.index:
-            for successor in await self._page(entry.index + 1, last.index):
-                _require_link(entry, successor)
-                entry = successor
-                yield entry
-        if entry.hash != last.hash:
-            raise Untrusted("the entries shown are not those of the log")
-
-    async def entries(self, first: int, last: int) -> list[Entry]:
-        """Returns one page of proven entries from `first` on, which may end before `last`.
-
-        Raises Untrusted, Refused, NoAnswer.
-        """
-        page = await self._page(first, last)
-        for entry, successor in pairwise(page):
-            _require_link(entry, successor)
-        if (await self.entry(page[-1].index)).hash != page[-1].hash:
-            raise Untrusted("the entries shown are not those of the log")
-        return page
-
-    async def _page(self, first: int, last: int) -> list[Entry]:
-        """Returns the unproven entries that a node shows of this range, and at least one."""
-
-        def has_them(reply: Reply) -> None:
-            if not _entries(reply):
-                raise NoAnswer(f"this node has not reached entry {last}")
-
-        reply = await self.public.get("/api/ledger/entries", {"from": first, "to": last}, has_them, as_member=True)
-        with doubting("an entry that was shown"):
-            page = [parse(header, public) for header, public in _entries(reply)]
-        if page[0].index != first:
-            raise Untrusted(f"entry {page[0].index} does not follow the one before")
-        return page
 
     async def confirm_opening(self, election: bytes, eid: bytes) -> None:
         """Checks that a majority of the nodes opened this election. An entry in the log is not enough: it may be void.
@@ -265,7 +228,7 @@ class Log:
             claimed = read_note(note)
         try:
             changes = [await _shown(ask, entry, claimed.size) for entry in await self._changes_of(ask, claimed.size)]
-            proof, _ = await _consistency(ask, *self.trust.span(claimed))
+            proof, _ = await consistency_proof(ask, *self.trust.span(claimed))
             self.trust.follow_changes(changes, note, proof)
         except Untrusted, Refused:
             if not await self._start_over(ask, note, claimed.size):
@@ -282,7 +245,7 @@ class Log:
         except Untrusted, Refused, NoAnswer:
             return False  # The first failure says more, and may be a fork.
         changes = [await _shown(ask, entry, size) for entry in entries]
-        proof, _ = await _consistency(ask, 1, size)
+        proof, _ = await consistency_proof(ask, 1, size)
         self.trust.start_over(changes, note, proof)
         return True
 
@@ -304,13 +267,8 @@ class Log:
         raise Untrusted("the members change without end")
 
 
-def _require_link(entry: Entry, successor: Entry) -> None:
-    if (successor.index, successor.prev_hash) != (entry.index + 1, entry.hash):
-        raise Untrusted(f"entry {successor.index} does not follow the one before")
-
-
 async def _shown(ask: Ask, entry: Entry, size: int) -> ShownChange:
-    inclusion = await _inclusion(ask, entry.index, size)
+    inclusion = await inclusion_proof(ask, entry.index, size)
     if entry.kind == RECOVERED:
         return ShownChange(entry, inclusion)
     with doubting("the members"):
@@ -318,15 +276,15 @@ async def _shown(ask: Ask, entry: Entry, size: int) -> ShownChange:
     reply = await ask("/api/ledger/entries", {"from": announced, "to": announced})
     with doubting("an entry that was shown"):
         announcement = parse(*_only(reply, announced))
-    proof = await _inclusion(ask, announced, size)
-    return ShownChange(entry, inclusion, announcement, proof, (await _consistency(ask, signed, size))[0])
+    proof = await inclusion_proof(ask, announced, size)
+    return ShownChange(entry, inclusion, announcement, proof, (await consistency_proof(ask, signed, size))[0])
 
 
-async def _inclusion(ask: Ask, index: int, size: int) -> list[bytes]:
+async def inclusion_proof(ask: Ask, index: int, size: int) -> list[bytes]:
     return _hashes(await ask("/api/ledger/proof/inclusion", {"index": index, "size": size}))
 
 
-async def _consistency(ask: Ask, old: int, new: int) -> tuple[list[bytes], int]:
+async def consistency_proof(ask: Ask, old: int, new: int) -> tuple[list[bytes], int]:
     """The consistency proof, and the index of the newest membership entry up to `new`, as a node says."""
     if old == new:
         return [], 0
@@ -347,6 +305,9 @@ def _rank(failure: Exception) -> int:
 
 def _only(reply: Reply, index: int) -> tuple[bytes, bytes]:
     """Header and public payload of the one entry that was asked for."""
+    with doubting("the entries shown do not parse"):
+        if any("leaf" in view for view in reply.json()["entries"]):
+            raise Refused(403, "NotAReader", f"entry {index} is withheld from this login")
     entries = _entries(reply)
     if len(entries) != 1:
         raise Untrusted(f"entry {index} was not shown")

@@ -9,6 +9,7 @@ from ..voting.cryptography.ed25519 import is_signed
 from ..voting.election.participation import VoteRequest
 from ..voting.events import EventError, read_event
 from ..voting.scheme import SchemeName
+from .cursor import entries_after
 from .log import Log
 from .scheme import voting_named
 
@@ -22,7 +23,7 @@ async def who_began(log: Log, election: bytes, opened_at: int, keys: Mapping[str
     opening = await log.told(opened_at, "ElectionOpened", {"election": election})
     schemes = {voting.request.__name__: voting for voting in map(voting_named, get_args(SchemeName))}
     began = set()
-    async for entry in log.after(opening, max(opened_at, at_least)):
+    async for entry in entries_after(log, opening, max(opened_at, at_least)):
         if entry.kind not in schemes:
             continue
         with suppress(EventError):

@@ -8,7 +8,7 @@ different people. Members change as `ledger/format/succession.py` describes: the
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from copy import copy
 from dataclasses import dataclass
 from hashlib import sha256
@@ -16,14 +16,14 @@ from typing import Any
 
 from ..ledger.format import receipt as receipts
 from ..ledger.format.checkpoint import Checkpoint
-from ..ledger.format.entry import Entry, decode_map, encode_map, parse
-from ..ledger.format.frame import parse_frame, read_u64
+from ..ledger.format.entry import Entry, decode_map, encode_map, parse, parse_header
 from ..ledger.format.members import Membership, membership_of
 from ..ledger.format.newer import NewerFormat
 from ..ledger.format.proof import leaf_hash, verify_consistency, verify_inclusion
 from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.recovery import is_restore, recovery_of
 from ..ledger.format.succession import Handover, Succession, UnsignedRecovery
+from ..voting.events import UnknownKind, read_event
 from ..voting.scheme import scheme_casting, scheme_named
 from .errors import PicklableError
 
@@ -257,12 +257,15 @@ class Trust:
                 self._recoveries = recoveries
 
     def entry(self, header: bytes, public: bytes, index: int, checkpoint: Checkpoint, proof: Sequence[bytes]) -> Entry:
-        """Entry `index`, if the proof shows that it is in the tree of an accepted checkpoint. Raises Untrusted."""
+        """Entry `index`, if it is in the tree of an accepted checkpoint, and has no wrong labels. Raises Untrusted."""
         with doubting(f"entry {index}"):
             entry = parse(header, public)
         if entry.index != index:
             raise Untrusted(f"entry {index} calls itself {entry.index}")
         _check_included(entry, checkpoint, proof)
+        if entry.labels:
+            with doubting(f"entry {index} is void"), suppress(UnknownKind):
+                read_event(entry)
         return entry
 
     def receipt(self, text: bytes, body: bytes) -> tuple[int, Checkpoint]:
@@ -274,10 +277,10 @@ class Trust:
         with doubting("the receipt"):
             receipt = receipts.parse(text)
             checkpoint = receipts.verify(receipt, self.origin, self.succession.signers(receipt.note))
-            index, _, _, kind, *_ = parse_frame("entry", receipt.header, 7)
-            if read_u64(index) != receipt.index + 1:
+            header = parse_header(receipt.header)
+            if header.index != receipt.index + 1:
                 raise Untrusted("the receipt's entry stands at another place")
-            if (scheme := scheme_casting(kind.decode(errors="replace"))) is None:
+            if (scheme := scheme_casting(header.kind)) is None:
                 raise Untrusted("the receipt is not for a cast")
             if not scheme_named(scheme).records_ballot(receipt, body):
                 raise Untrusted("the receipt is for another ballot")
@@ -297,7 +300,7 @@ def _check_continues(older: Checkpoint, newer: Checkpoint, proof: Sequence[bytes
 
 def _check_included(entry: Entry, checkpoint: Checkpoint, proof: Sequence[bytes]) -> None:
     with doubting(f"entry {entry.index}"):
-        verify_inclusion(leaf_hash(entry.header), entry.index - 1, checkpoint.size, proof, checkpoint.root)
+        verify_inclusion(leaf_hash(entry.leaf), entry.index - 1, checkpoint.size, proof, checkpoint.root)
 
 
 def number_in(answer: Any, name: str) -> int:

@@ -12,6 +12,7 @@ from ..ledger.format.entry import Entry, encode_map, parse
 from ..voting import orders
 from ..voting.definitions.definition import Definition, decode_definition, election_id
 from ..voting.franchise import Franchise
+from ..voting.labels import label_of
 from ..voting.scheme import is_named_vote, scheme_named
 from .scheme import SchemeVoting, voting_named
 from .trust import Trust, Untrusted, doubting
@@ -140,4 +141,6 @@ def recorded_us(election: TrustedElection, receipt: bytes) -> int:
         entry = parse(parsed.header, parsed.public or encode_map(named))
         if any(entry.fields[name] != value for name, value in named.items()):
             raise ValueError("its entry names another one")
+        if entry.labels not in (b"", label_of(election.id)):
+            raise ValueError("its entry has the label of another one")
         return entry.time_us

@@ -56,7 +56,7 @@ def init_keys(folder: Path, nodes: int, origin: str, hosts: Sequence[str] = ()) 
     for name in ("redis_password", "smtp_password"):
         write_secret(shared / name, make_password())
     make_gateway(folder, authority, hosts or [origin])
-    members = encode_map(Membership(origin, tuple(records)).to_fields())
+    members = encode_map(Membership(origin, tuple(records)).to_fields() | {"labels": True})
     now_us = time.time_ns() // 1000
     genesis = seal(prev_hash=ZERO_HASH, index=1, term=0, time_us=now_us, kind="Genesis", public=members)
     write_secret(folder / GENESIS_FILE, dump_genesis(genesis), mode=0o644)

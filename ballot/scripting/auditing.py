@@ -1,11 +1,12 @@
-"""Downloads the current log, and counts one election again."""
+"""Downloads one election's extract of the current log, and counts it again."""
 
 from collections.abc import Iterator
 from functools import partial
 
 from ..client.api import Api, NoAnswer, Refused
 from ..client.trust import Untrusted, UpdateNeeded, number_in
-from ..replay.audit.report import Report
+from ..ledger.format.base64url import b64
+from ..replay.audit.report import INCOMPLETE, Report
 from ..replay.audit.run import NoSuchElection, audit
 from ..replay.export.answer import SourceError
 from ..replay.export.download import Downloaded, records_of
@@ -19,12 +20,12 @@ def recount(session: BlockingSession, genesis: bytes, election: bytes) -> tuple[
     """Returns the outcomes, and the last checkpoint of the audited log. Raises Untrusted if the audit fails."""
     first_entry = session.run(lambda: session.api.ask("GET", "/api/ledger/entries?from=1&to=1"))
     size = max(session.api.index, number_in(first_entry.json(), "last"))
-    node = session.run(lambda: session.connections.persist(partial(_require_export, session.api, size)))
-    note = b""
+    node = session.run(lambda: session.connections.persist(partial(_require_export, session.api, election, size)))
+    url, note = session.connections.urls[node], b""
 
     def records() -> Iterator[Record]:
         nonlocal note
-        for record in records_of(session.connections.urls[node], Downloaded(), bearer=session.api.bearer):
+        for record in records_of(url, Downloaded(), election=election, bearer=session.api.bearer):
             if isinstance(record, CheckpointRecord):
                 note = record.note
             yield record
@@ -43,9 +44,9 @@ def recount(session: BlockingSession, genesis: bytes, election: bytes) -> tuple[
     raise ValueError("this is a meeting: audit each of its votes")
 
 
-async def _require_export(api: Api, size: int, node: int) -> int:
+async def _require_export(api: Api, election: bytes, size: int, node: int) -> int:
     """Returns the node if its export has so many entries. Raises NoAnswer otherwise."""
-    reply = await api.ask("GET", "/api/ledger/export/size", only_at=node)
+    reply = await api.ask("GET", f"/api/ledger/export/size?election={b64(election)}", only_at=node)
     if number_in(reply.json(), "entries") < size:
         raise NoAnswer(f"no majority has signed for entry {size} yet")
     return node
@@ -58,5 +59,7 @@ def _require_pass(report: Report, size: int) -> None:
         if report.newer:
             raise UpdateNeeded(finding.detail)
         raise Untrusted(f"the audit fails at entry {finding.index}: {finding.name}: {finding.detail}")
+    if report.is_incomplete:
+        raise Untrusted(f"the audit is incomplete: {report.unproven} {INCOMPLETE}")
     if report.entries < size:
         raise NoAnswer(f"the export ends before entry {size}")

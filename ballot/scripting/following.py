@@ -9,10 +9,13 @@ from functools import partial
 import msgspec
 
 from ..client.api import Api
+from ..client.cursor import Cursor
 from ..client.log import Log
 from ..client.trust import Untrusted, doubting
 from ..ledger.format.base64url import b64
-from ..ledger.format.entry import Entry
+from ..ledger.format.entry import Entry, split_labels
+from ..ledger.format.withheld import Withheld
+from ..voting.labels import label_of
 from ..voting.readable import EventFilter, LedgerEvent, describe
 from .arguments import with_query
 from .records import VerifiedEvent
@@ -40,26 +43,33 @@ def proven_events(
 ) -> Iterator[VerifiedEvent]:
     """Yields each matching event from the index `start` on, once and in order. Raises Untrusted, Refused, NoAnswer.
 
-    It reads the entries between them too, so a node cannot leave one out. Nothing is locked while the caller has an
-    event, so the caller may use the same login and wallet.
+    It reads the entries between them too, so a node cannot leave one out of the list, or withhold one of the election
+    that is asked for. Nothing is locked while the caller has an event, so the caller may use the same login and wallet.
     """
-    position = start
-    previous: Entry | None = None
+    cursor = Cursor(start, wanted.election)
     while True:
-        page = session.run(partial(_page_from, session.api, wanted, position))
-        if page.next > position:
+        list_events = partial(_page_from, session.api, wanted, cursor.position)
+        page = session.run(list_events)
+        if page.next > cursor.position:
             with open_log() as log:
                 log.public.member = session.api
-                entries = session.run(partial(log.entries, position, page.next - 1))
-            if previous and entries[0].prev_hash != previous.hash:
-                raise Untrusted(f"entry {previous.index} is no longer in the log: follow it again from 1")
-            previous = entries[-1]
-            position = previous.index + 1
-            yield from _events_in(entries, wanted, page)
+                entries = list(_matching(session.run(partial(cursor.read, log, page.next - 1)), wanted))
+            if not {entry.index for entry in entries} <= {event.index for event in page.events}:
+                page = session.run(list_events)  # The caller may just have joined an election.
+            yield from _events_in(entries, page)
         elif follow:
             time.sleep(POLL_S)
-        if position > page.last and not follow:
+        if cursor.position > page.last and not follow:
             return
+
+
+def _matching(entries: list[Entry | Withheld], wanted: EventFilter) -> Iterator[Entry]:
+    for entry in entries:
+        if isinstance(entry, Withheld):
+            if wanted.election and label_of(wanted.election) in split_labels(entry.labels):
+                raise Untrusted(f"entry {entry.index} is withheld, although it belongs to this election")
+        elif wanted.matches(entry):
+            yield entry
 
 
 async def _page_from(api: Api, wanted: EventFilter, first: int) -> _Page:
@@ -72,9 +82,9 @@ async def _page_from(api: Api, wanted: EventFilter, first: int) -> _Page:
     return page
 
 
-def _events_in(entries: list[Entry], wanted: EventFilter, page: _Page) -> Iterator[VerifiedEvent]:
+def _events_in(entries: list[Entry], page: _Page) -> Iterator[VerifiedEvent]:
     is_void = {event.index: event.void for event in page.events}
-    for entry in filter(wanted.matches, entries):
+    for entry in entries:
         if entry.index not in is_void:
             raise Untrusted(f"the list of events leaves out entry {entry.index}")
         event = describe(entry, void=is_void[entry.index], whole=True)

@@ -64,6 +64,13 @@ class RecordedFork(TableRow, frozen=True):
         return self.acknowledged_at > self.recorded_at
 
 
+@table("labelling", Scope.RULES)
+class Labelling(TableRow, frozen=True):
+    """It is there once labels have begun."""
+
+    which: str
+
+
 @table("pages")
 class Pages(TableRow, frozen=True):
     """The pages that the nodes serve."""

@@ -8,14 +8,12 @@ An entry of an unknown kind that is marked as skippable affects no election. It 
 """
 
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
 from typing import Any, NamedTuple
-
-import msgspec
 
 from ..ledger.format.entry import Entry, EntryError
 from .election.messages import SKIPPABLE
 from .events import KINDS
+from .labels import first_round_in
 from .readable import ELECTION_ID_BYTES, named_election
 
 _LINKING_KINDS = ("ElectionOpened", "ElectionReissued", "VoteAdded")
@@ -40,12 +38,6 @@ class SkippedKind(NamedTuple):
     kind: str
     first: int
     entries: int
-
-
-class _Round(msgspec.Struct):
-    """The one field that is read from a definition of any version."""
-
-    first_round: str = ""
 
 
 class Unreadable:
@@ -114,5 +106,4 @@ def _is_id(value: object) -> bool:
 def _linked(fields: Mapping[str, Any]) -> Iterator[Any]:
     yield from map(fields.get, _LINKING_FIELDS)
     if isinstance(definition := fields.get("definition"), bytes):
-        with suppress(msgspec.DecodeError, ValueError, RecursionError):
-            yield bytes.fromhex(msgspec.json.decode(definition, type=_Round).first_round)
+        yield first_round_in(definition)

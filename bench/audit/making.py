@@ -49,7 +49,7 @@ class Export:
     def add(self, kind: str, public: dict[str, Any], private: bytes | None = None) -> None:
         event = NewEvent(kind, encode_map(public), private)
         entry = self._last = follow(self._last, event, term=int(self._last is not None))
-        self.tree.append(leaf_hash(entry.header))
+        self.tree.append(leaf_hash(entry.leaf))
         self.tree.completed_tiles()
         self._file.write(pack(EntryRecord(entry.header, entry.public)))
         if entry.index % CHECKPOINT_EVERY == 0:

@@ -136,7 +136,7 @@ class Codes:
 class Browser(Public):
     """Reads the log over connections that stay open, as a browser does."""
 
-    async def get_at(self, node: int, path: str, query: Mapping[str, int] | None = None) -> Reply:
+    async def get_at(self, node: int, path: str, query: Mapping[str, int | str] | None = None) -> Reply:
         return await self._connections.send(node, "GET", f"{path}?{urlencode(query)}" if query else path)
 
 

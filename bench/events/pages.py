@@ -51,7 +51,7 @@ async def _measure(short_dsn: str, short: int, long_dsn: str, long: int) -> list
 
 async def _page_ms(connection: Connection, wanted: EventFilter) -> float:
     """The mean of the oldest page and the newest."""
-    selection = Selection(wanted, PAGE, with_fields=True)
+    selection = Selection(wanted, None, PAGE, with_fields=True)
     begun = perf_counter()
     last = await last_indexed(connection)
     for read, position in ((page_from, 1), (page_before, last + 1)):

@@ -14,6 +14,7 @@ import click
 import psycopg
 
 from ballot.ledger.format.entry import Entry
+from ballot.ledger.store.absence import HAS_PRIVATE_PART
 from ballot.ledger.store.vault import KEY_BYTES, Vault
 from ballot.projections.engine.rebuild import rebuild
 from ballot.replay.export.source import open_source
@@ -23,8 +24,6 @@ from bench.audit.__main__ import made_export
 from bench.processes import cpu_s, memory_mib, own_cpu_s
 from bench.report import Row, numbers, show
 from tests.support.postgres import running_postgres
-
-_HAS_PRIVATE_PART = "octet_length(header) - octet_length(kind) = 171"
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -76,7 +75,7 @@ def measure(export: Path) -> Row:
 def store_log(dsn: str, export: Path) -> None:
     with psycopg.connect(dsn) as connection:
         store_entries(connection, entries_of(open_source(export)))
-        connection.execute("insert into ledger_absent select index from ledger_entry where " + _HAS_PRIVATE_PART)
+        connection.execute("insert into ledger_absent select index from ledger_entry where " + HAS_PRIVATE_PART)
 
 
 def store_entries(connection: psycopg.Connection[Any], entries: Iterable[Entry]) -> None:

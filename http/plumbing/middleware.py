@@ -54,7 +54,7 @@ def _is_administration(req: Request) -> bool:
 
 METHODS = "DELETE, GET, HEAD, OPTIONS, PATCH, POST, PUT"
 EXPOSED = (
-    *("Ledger-Index", "Retry-After", "RateLimit-Limit", "RateLimit-Remaining", "RateLimit-Reset"),
+    *("Ledger-Index", "Ledger-Extract", "Retry-After", "RateLimit-Limit", "RateLimit-Remaining", "RateLimit-Reset"),
     *("ETag", "X-Request-Id", "WWW-Authenticate", "Ballot-Bucket", "Ballot-Election"),
 )
 REMEMBERED_S = 86_400

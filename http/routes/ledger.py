@@ -1,7 +1,7 @@
-"""/api/ledger: the public log.
+"""/api/ledger: the log.
 
-Where it is kept for members, hashes, signatures and the entries about the nodes are still for everybody: witnesses need
-them, and a voter verifies a receipt with them, without saying who they are.
+Each caller gets the entries of the elections that she reads (`signin/log_access.py`). Hashes, signatures and the lists
+of nodes are for everybody: witnesses need them, and a voter verifies a receipt with them, without saying who she is.
 
 Old entries and proofs stay true for ever, so a removed node still shows them: its record is evidence. It refuses to say
 what is newest (`checkpoint`, `digest`).
@@ -16,14 +16,18 @@ from typing import Annotated, Literal
 
 import msgspec
 from falcon.asgi import Request, Response
+from msgspec import UNSET, UnsetType
 
 from ...projections.db.rows import Connection
 from ...projections.elections import queries
-from ...replay.export.records import export_bytes, exportable, stream_export
+from ...projections.event_index import WHOLE_LOG
+from ...replay.export.stream import export_bytes, exportable, stream_export
+from ...voting.election.labelling import BeginLabels
+from ...voting.extracts import Extract
 from ..actions.witnessing import Witnessed, take_cosignatures
 from ..plumbing.describe import Media, route
 from ..plumbing.limits import Gate, hold
-from ..plumbing.parse import OCTETS, TEXT, Index, doc, media_type, read_body
+from ..plumbing.parse import B64, OCTETS, TEXT, Index, doc, media_type, read_body
 from ..plumbing.problems import Refused
 from ..plumbing.proofs import ConsistencyProof, InclusionProof
 from ..services import Routes, Services
@@ -31,16 +35,27 @@ from ..views.ledger import (
     Digest,
     DigestCache,
     Entries,
+    ExtractPage,
     checkpoint_note,
     entry_page,
     membership_page,
     public_part,
 )
+from .ledger_events import ElectionId, election_in
 
 MOST_NOTE_BYTES = 16 * 1024
 EXPORTS_AT_ONCE, PIECES_AT_ONCE = 50, 2
 SLOW_S = 5.0
 """A client that needs more seconds than this for one piece is slow."""
+WITHHELD_BYTES = 94
+
+Family = Annotated[
+    ElectionId | UnsetType,
+    doc(
+        "Withholds all but this election, with its meeting, its rounds and what it corrects, unless it is older than "
+        "labels. If it is published, no login is needed."
+    ),
+]
 
 
 class Log(Routes):
@@ -60,7 +75,7 @@ class Log(Routes):
         """
         return await checkpoint_note(self._services, witnessed=bool(witnessed))
 
-    @route("GET /api/ledger/entries", "reader", current=False, large=True, etag=True, gzip=True, partly_open=True)
+    @route("GET /api/ledger/entries", "reader", "NotAReader", current=False, large=True, etag=True)
     async def entries(
         self,
         req: Request,
@@ -68,26 +83,34 @@ class Log(Routes):
         to: Annotated[
             Index, doc("The index of the last entry. If the page ends earlier, it has a `next`.")
         ] = sys.maxsize,
-    ) -> Entries:
-        """Entries of the log."""
-        return await entry_page(self._services, req, from_, to)
+        election: Family = UNSET,
+        eid: Annotated[
+            B64 | UnsetType,
+            doc("With it, one entry with a change of that election's dates, or with a claim, needs no login."),
+        ] = UNSET,
+    ) -> ExtractPage:
+        """Entries of the log.
+
+        Those about accounts and about elections that the caller does not read are withheld.
+        """
+        return await entry_page(self._services, req, from_, to, election_in(election), eid or b"")
 
     @route(
         "GET /api/ledger/entry",
         "reader",
-        "BadRange",
+        "BadRange NotAReader",
         answer=Media(OCTETS, "the msgpack map whose SHA-256 is in the entry's header"),
         current=False,
         large=True,
         etag=True,
         forever=True,
     )
-    async def entry(self, index: Annotated[Index, doc("The entry's place in the log, from 1.")]) -> bytes:
+    async def entry(self, req: Request, index: Annotated[Index, doc("The entry's place in the log, from 1.")]) -> bytes:
         """What one entry of the log says publicly.
 
-        It never changes, so any cache may keep it for ever.
+        It never changes, so a cache may keep it for ever.
         """
-        return await public_part(self._services, index)
+        return await public_part(self._services, req, index)
 
     @route("GET /api/ledger/members", "anyone", current=False, large=True, etag=True, gzip=True)
     async def members(self, from_: Annotated[Index, doc("The index at which to begin.")] = 1) -> Entries:
@@ -118,6 +141,18 @@ class Log(Routes):
     ) -> ConsistencyProof:
         """That one tree begins with another."""
         return await self._services.proofs.consistency(old, new)
+
+
+class Labels(Routes):
+    @route("POST /api/ledger/labels", "admin", "UpgradeNeeded", status=204)
+    async def begin_labels(self) -> None:
+        """Begin the labels in an upgraded log now.
+
+        Only an election that is drafted afterwards has an extract that is proven complete. The nodes begin by
+        themselves once no election is open or being counted. Until then, a voting page that was loaded before the
+        upgrade could not verify its receipt.
+        """
+        await self._record(BeginLabels())
 
 
 class Witnesses(Routes):
@@ -156,21 +191,31 @@ class Export(Routes):
         super().__init__(services)
         self._places = Gate(EXPORTS_AT_ONCE)
         self._turns = asyncio.Semaphore(PIECES_AT_ONCE)
-        self._size, self._measuring = ExportSize(0, 0), asyncio.Lock()
+        self._sizes: dict[bytes, ExportSize] = {}
+        self._measuring = asyncio.Lock()
 
-    @route("GET /api/ledger/export/size", "reader", current=False)
-    async def export_size(self) -> ExportSize:
-        """How large the export is."""
-        async with self._measuring, self._reading() as connection:  # Each entry is measured only once.
-            known, last = self._size, await exportable(connection, await queries.applied(connection))
-            if last > known.entries:
-                self._size = ExportSize(last, known.bytes + await export_bytes(connection, known.entries, last))
-        return self._size
+    @route("GET /api/ledger/export/size", "reader", "NotAReader", current=False)
+    async def export_size(self, req: Request, election: Family = UNSET) -> ExportSize:
+        """How large the caller's export is."""
+        extract = await self._services.log_access.extract(req, election_in(election))
+        async with self._measuring, self._reading() as connection:
+            last = await exportable(connection, await queries.applied(connection))
+            parts = extract.elections if extract else [WHOLE_LOG]
+            shown_bytes = sum([await self._measure(connection, part, last) for part in parts])
+        return ExportSize(last, shown_bytes + (WITHHELD_BYTES * last if extract else 0))
+
+    async def _measure(self, connection: Connection, election: bytes, last: int) -> int:
+        """Returns the bytes of an election's entries up to `last`. Each entry is measured only once."""
+        size = self._sizes.get(election, ExportSize(0, 0))
+        if last > size.entries:
+            new_bytes = await export_bytes(connection, election, size.entries, last)
+            size = self._sizes[election] = ExportSize(last, size.bytes + new_bytes)
+        return size.bytes
 
     @route(
         "GET /api/ledger/export",
         "reader",
-        "NoCheckpoint BadRange Overloaded",
+        "NoCheckpoint BadRange Overloaded NotAReader",
         answer=Media(OCTETS, "what `ballot replay audit` reads"),
         current=False,
     )
@@ -185,22 +230,31 @@ class Export(Routes):
                 "entry, only the end of the file follows."
             ),
         ] = 1,
+        election: Family = UNSET,
     ) -> None:
-        """The whole public record in one file.
+        """The record in one file.
 
-        All entries up to the newest checkpoint, and the checkpoints.
+        All entries up to the newest checkpoint, and the checkpoints. An admin gets the whole log. Anybody else gets an
+        extract, which withholds the entries about accounts and about elections that she does not read.
+
+        The header `Ledger-Extract` names an extract. If it has changed, a download cannot continue, and must begin
+        again.
         """
-        hold(req, self._places)
         size = await self._ask(exportable, await self._ask(queries.applied))
+        # In this order, the extract has every relative that an exported entry names.
+        extract = await self._services.log_access.extract(req, election_in(election))
+        hold(req, self._places)
         if not size:
             raise Refused("NoCheckpoint", "no majority has signed a checkpoint yet")
         if from_ > size + 1:
             raise Refused("BadRange", f"this node's export ends at entry {size}")
         resp.set_header("Content-Disposition", f'attachment; filename="ballot-{size}.export"')
-        resp.stream = self._pieces(from_, size)
+        if extract:
+            resp.set_header("Ledger-Extract", extract.name)
+        resp.stream = self._pieces(from_, size, extract)
 
-    async def _pieces(self, first: int, last: int) -> AsyncIterator[bytes]:
-        async for piece in stream_export(self._connection, last, first):
+    async def _pieces(self, first: int, last: int, extract: Extract | None) -> AsyncIterator[bytes]:
+        async for piece in stream_export(self._connection, last, first, extract):
             began = monotonic()
             yield piece
             if not self._places.free and monotonic() - began > SLOW_S:

@@ -1,6 +1,7 @@
-"""/api/ledger/events: the public log in a readable form, as pages or as a live stream."""
+"""/api/ledger/events: the log in a readable form, as pages or as a live stream."""
 
 import re
+from functools import partial
 from typing import Annotated
 
 from falcon.asgi import Request, Response
@@ -30,7 +31,7 @@ class Events(Routes):
     @route(
         "GET /api/ledger/events",
         "guest",
-        "UnknownElection",
+        "UnknownElection NotAReader",
         stream=Media(EVENT_STREAM, "one message for each event, with its index as the id", {"message": LedgerEvent}),
         limited=True,
         large=True,
@@ -51,7 +52,8 @@ class Events(Routes):
     ) -> views.LedgerEvents | None:
         """The events that a checkpoint covers, as a page or live.
 
-        `fields` needs a login or an API key. Nothing in a list is proven.
+        It leaves out the events about accounts and about elections that the caller does not read. `fields` needs a
+        login or an API key. Nothing in a list is proven.
 
         With `Accept: text/event-stream`, the list continues live. The header `Last-Event-ID` takes the place of `from`,
         and resumes after that event on any node.
@@ -61,8 +63,10 @@ class Events(Routes):
         is_stream = req.client_prefers([JSON, EVENT_STREAM]) == EVENT_STREAM
         if before and (from_ or is_stream):
             raise Refused("BadParameter", "`before` lists backwards, so it goes neither with `from` nor with a stream")
-        selection = views.Selection(_filter(kind or "", election or ""), limit, with_fields=bool(user))
-        await views.require_possible(self._services, selection.wanted)
+        wanted = EventFilter(frozenset(kind.split(",") if kind else ()), election_in(election))
+        select = partial(self._selection, req, wanted, limit, with_fields=bool(user))
+        selection = await select()
+        await views.require_possible(self._services, wanted)
         if before:
             return await self._ask(views.page_before, selection, before, await views.last_listed(self._services))
         first = await self._first(from_ or 1, req.get_header("Last-Event-ID") if is_stream else None)
@@ -70,16 +74,23 @@ class Events(Routes):
             return await self._ask(views.page_from, selection, first, await views.last_listed(self._services))
         hold(req, self._listeners.place(user))
         resp.content_type = EVENT_STREAM
-        send_events(resp, self._services.streams.while_admitted(req, self._feed.subscribe(req, selection, first)))
+        send_events(resp, self._services.streams.while_admitted(req, self._feed.subscribe(req, select, first)))
         return None
 
-    @route("GET /api/ledger/events/{index:int}", "guest", current=False, large=True, by_trustee_link=True)
-    async def ledger_event(self, user: bytes, index: int) -> views.ProvenEvent:
+    @route("GET /api/ledger/events/{index:int}", "guest", "NotAReader", current=False, large=True, by_trustee_link=True)
+    async def ledger_event(self, req: Request, user: bytes, index: int) -> views.ProvenEvent:
         """One whole event, with its inclusion proof and a signed checkpoint.
 
         `fields` needs a login or an API key.
         """
-        return await views.proven_event(self._services, index, with_fields=bool(user))
+        return await views.proven_event(self._services, req, index, with_fields=bool(user))
+
+    async def _selection(self, req: Request, wanted: EventFilter, limit: int, *, with_fields: bool) -> views.Selection:
+        """Raises Refused(NotAuthenticated, NotAReader)."""
+        access = self._services.log_access
+        if wanted.election:
+            await access.require_reader(req, wanted.election)
+        return views.Selection(wanted, None if wanted.election else await access.extract(req), limit, with_fields)
 
     async def _first(self, first: int, last_event_id: str | None) -> int:
         """Where a list begins, which may be just after the log's end. Raises Refused(BadParameter, BadRange)."""
@@ -91,8 +102,9 @@ class Events(Routes):
         return first
 
 
-def _filter(kinds: str, election: str) -> EventFilter:
+def election_in(parameter: str | UnsetType) -> bytes:
+    """Returns the id in a query, or nothing. Raises Refused(BadParameter)."""
     try:
-        return EventFilter(frozenset(kinds.split(",") if kinds else ()), unb64(election))
+        return unb64(parameter or "")
     except ValueError as error:
         raise Refused("BadParameter", "election: this is not an id") from error

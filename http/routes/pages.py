@@ -19,7 +19,7 @@ class NodeAddress(msgspec.Struct, frozen=True):
 class NodeList(msgspec.Struct, frozen=True):
     nodes: list[NodeAddress]
     casts: Annotated[str | None, doc("Another name of the nodes, only for ballots. Never send a token there.")]
-    members_only: Annotated[bool, doc("Only members can read the log.")] = False
+    members_only: Annotated[bool, doc("The log shows each caller only the elections that she reads.")] = False
 
 
 class PagesView(msgspec.Struct, frozen=True):

@@ -8,11 +8,8 @@ from falcon.asgi import Request
 
 from ...projections.accounts import api_keys, people
 from ...projections.accounts.api_keys import ApiKeyRow
-from ...projections.db.private import PrivateReader
-from ...projections.db.rows import Connection
 from ...projections.elections import queries, trustee_links
 from ...projections.elections.committee import COMMITTEE
-from ...projections.roll import code_keys, personal_links
 from ...voting.commands import Command
 from ...voting.leader.key_scope import RollCommand
 from ..plumbing.describe import ELECTION, MEETING, NOMINATIONS, Operation
@@ -84,8 +81,6 @@ class Access:
             await self._check_powers(req, operation, req.context.bearer, election)
         if operation.is_for_readers and election:
             await self.require_reader(req, election)
-        if operation.shows_log and not operation.partly_open:
-            await self.require_log_access(req)
 
     async def require_in_scope(self, command: Command) -> None:
         """Keeps a limited key from a further round's roll. Raises Refused(OutOfScope).
@@ -115,16 +110,6 @@ class Access:
             raise Refused("UnknownElection", "there is no such election")
         raise Refused("NotAReader", "only its voters, committee and trustees can read this: try another address")
 
-    async def require_log_access(self, req: Request) -> None:
-        """Keeps the log for members, unless the server is public. Raises Refused(NotAuthenticated, MembersOnly)."""
-        if not self._members_only or req.context.roles:
-            return
-        if req.context.bearer is None:
-            raise Refused("NotAuthenticated", "this server keeps its log for members: sign in")
-        if not await self._peek(_is_member, self._services.private, req.context.bearer):
-            detail = "this server keeps its log for members: this address has no role and is on no roll"
-            raise Refused("MembersOnly", detail)
-
     async def _check_voter(self, req: Request, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
         """A voting code or personal link stands for its member in its own elections. In others it is no user."""
         is_reading = operation.who in ("reader", "guest")
@@ -137,7 +122,7 @@ class Access:
         req.context.bearer = None
 
     async def _check_trustee(self, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
-        """A trustee's link opens the log, and the few routes of its own election that a trustee's page needs."""
+        """A trustee's link opens only its own election's entries, and the few routes that a trustee's page needs."""
         if not (operation.who == "reader" or operation.by_trustee_link):
             raise Refused("OnlyForVoting", "a trustee's link is not enough for this: sign in with a mailed code")
         if not await self._peek(trustee_links.is_in_force, bearer.user, bearer.login, election):
@@ -179,20 +164,6 @@ class Access:
         if seat == "observer" and operation.method != "get":
             raise Refused("NotOrganiser", "an observer changes nothing")
         return seat is not None
-
-
-async def _is_member(connection: Connection, private: PrivateReader, bearer: Bearer) -> bool:
-    if bearer.by_trustee_link:
-        elections = [bearer.login]
-    elif bearer.has_account:
-        account = await queries.account_by_user(connection, bearer.user)
-        return account is not None and await people.is_member(connection, account.tag)
-    elif bearer.by_link:
-        elections = [bearer.user[: personal_links.ID_BYTES]]
-    else:
-        places = await code_keys.places(connection, private, bearer.user)
-        elections = [place.election for place in places if place.in_force]
-    return await people.have_members(connection, elections)
 
 
 def erased() -> Refused:

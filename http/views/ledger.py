@@ -1,22 +1,24 @@
-"""How the API shows the public log: its entries, its checkpoints, and the digest of its tables."""
+"""How the API shows the log: its entries, its checkpoints, and the digest of its tables."""
 
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
+from functools import partial
 from time import monotonic
 from typing import Annotated
 
 import msgspec
 from falcon.asgi import Request
+from msgspec import UNSET, UnsetType
 
 from ...ledger.errors import Unavailable
-from ...ledger.format.entry import parse
-from ...ledger.format.members import ANNOUNCED, CONF_KINDS
+from ...ledger.format.entry import Entry, parse
 from ...ledger.format.witness import with_lines
 from ...ledger.rpc import size_of
+from ...ledger.turns import in_turns
 from ...projections.digest import public_digest
 from ...projections.elections import queries
-from ...voting.scheme import schemes
+from ...voting.extracts import Extract
 from ..plumbing.fields import EntryHeader, EntryPayload
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
@@ -29,19 +31,19 @@ class EntryView(msgspec.Struct, frozen=True):
     public: EntryPayload
 
 
+class EntryOrLeaf(msgspec.Struct, frozen=True):
+    """It has `header` and `public`, unless it is withheld."""
+
+    index: Annotated[int, doc("Its place in the log, from 1.")]
+    header: EntryHeader | UnsetType = UNSET
+    public: EntryPayload | UnsetType = UNSET
+    leaf: Annotated[
+        B64 | UnsetType, doc("The Merkle leaf of an entry about an account, or about somebody else's election.")
+    ] = UNSET
+
+
 MOST_ENTRIES, MOST_BYTES = 500, 4 * 1024 * 1024
 MOST_LISTS = 100
-OPEN_KINDS = frozenset(
-    {
-        *CONF_KINDS,
-        ANNOUNCED,
-        "ElectionStartedEarly",
-        "DeadlineMoved",
-        "PagesPublished",
-        *(kind for scheme in schemes().values() for kind in scheme.claim_kinds),
-    }
-)
-"""Never kept for members. Monitors compare the pages, and a voter checks a receipt or a claim unrecognised."""
 RESTS_TIMES = 4
 """After a digest was computed, the next one waits this many times as long as it took."""
 
@@ -52,18 +54,26 @@ class Entries(msgspec.Struct, frozen=True):
     next: Annotated[int | None, doc("The `from` of the next page, if there is one.")]
 
 
+class ExtractPage(msgspec.Struct, frozen=True):
+    entries: list[EntryOrLeaf]
+    last: Annotated[int, doc("The newest index of the log.")]
+    next: Annotated[int | None, doc("The `from` of the next page, if there is one.")]
+    extract: Annotated[
+        str, doc("Names the elections that are shown, if some may be withheld. Earlier pages fit only while it stays.")
+    ]
+
+
 class Digest(msgspec.Struct, frozen=True):
     index: Annotated[int, doc("The newest entry that the tables reflect.")]
     digest: Annotated[str, doc("That of the public tables, in hex.")]
 
 
-def _views(entries: Sequence[queries.LogEntry]) -> list[EntryView]:
-    return [EntryView(entry.index, B64(entry.header), B64(entry.public)) for entry in entries]
+def _views(rows: Sequence[queries.LogEntry]) -> list[EntryView]:
+    return [EntryView(row.index, B64(row.header), B64(row.public)) for row in rows]
 
 
-async def _is_open(services: Services, index: int) -> bool:
-    found = await services.ask(queries.entry, index)
-    return found is not None and parse(found.header, found.public).kind in OPEN_KINDS
+def _parsed(row: queries.LogEntry) -> Entry:
+    return parse(row.header, row.public)
 
 
 async def checkpoint_note(services: Services, *, witnessed: bool) -> bytes:
@@ -82,24 +92,36 @@ async def checkpoint_note(services: Services, *, witnessed: bool) -> bytes:
     return with_lines(note, await services.ask(queries.witness_lines, size, known)) if known else note
 
 
-async def entry_page(services: Services, req: Request, first: int, to: int) -> Entries:
-    if services.settings.members_only and not (first == to and await _is_open(services, to)):
-        await services.access.require_log_access(req)
+async def entry_page(services: Services, req: Request, first: int, to: int, election: bytes, eid: bytes) -> ExtractPage:
+    """Raises Refused(NotAuthenticated, NotAReader)."""
     async with services.reading() as connection:
+        rows = await queries.entries(connection, first, min(to, first + MOST_ENTRIES - 1), MOST_BYTES)
         newest = await queries.applied(connection)
-        found = await queries.entries(connection, first, min(to, first + MOST_ENTRIES - 1), MOST_BYTES)
-    following = found[-1].index + 1 if found else first
-    return Entries(_views(found), newest, following if following <= min(to, newest) else None)
+    access = services.log_access
+    is_single = first == to and not election
+    is_shown = is_single and (not rows or await access.is_evidently_shown(req, _parsed(rows[0]), eid))
+    extract = None if is_shown else await access.extract(req, election)
+    views = await in_turns(partial(_view_in, extract), rows)
+    following = rows[-1].index + 1 if rows else first
+    next_index = following if following <= min(to, newest) else None
+    return ExtractPage(views, newest, next_index, extract.name if extract else "")
 
 
-async def public_part(services: Services, index: int) -> bytes:
-    """Raises Refused(BadRange)."""
+def _view_in(extract: Extract | None, row: queries.LogEntry) -> EntryOrLeaf:
+    if extract and not extract.shows(entry := _parsed(row)):
+        return EntryOrLeaf(row.index, leaf=B64(entry.leaf))
+    return EntryOrLeaf(row.index, B64(row.header), B64(row.public))
+
+
+async def public_part(services: Services, req: Request, index: int) -> bytes:
+    """Raises Refused(BadRange, NotAuthenticated, NotAReader)."""
     async with services.reading() as connection:
         newest = await queries.applied(connection)
-        found = await queries.entry(connection, index) if index <= newest else None
-    if found is None:
+        row = await queries.entry(connection, index) if index <= newest else None
+    if row is None:
         raise Refused("BadRange", f"this node has applied {newest} entries")
-    return found.public
+    await services.log_access.require_shown(req, _parsed(row))
+    return row.public
 
 
 async def membership_page(services: Services, first: int) -> Entries:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Annotated
 
 import msgspec
+from falcon.asgi import Request
 
 from ...ledger.format.base64url import b64
 from ...ledger.rpc import size_of
@@ -11,6 +12,7 @@ from ...ledger.turns import in_turns
 from ...projections import event_index
 from ...projections.db.rows import Connection
 from ...voting.events import KINDS
+from ...voting.extracts import Extract
 from ...voting.readable import EventFilter, LedgerEvent, describe, require_known_kinds
 from ..plumbing.fields import EntryHeader, EntryPayload
 from ..plumbing.parse import B64, doc
@@ -41,9 +43,10 @@ class ProvenEvent(LedgerEvent, frozen=True, kw_only=True):
 
 
 class Selection(msgspec.Struct, frozen=True):
-    """What a reader asks for, and whether the reader may see the fields."""
+    """What a reader asks for, and what she may see: the events of an `extract` or all, and perhaps their fields."""
 
     wanted: EventFilter
+    extract: Extract | None
     limit: int
     with_fields: bool
 
@@ -77,7 +80,7 @@ async def last_listed(services: Services) -> int:
 
 
 async def page_from(connection: Connection, selection: Selection, first: int, last: int) -> LedgerEvents:
-    found = await event_index.find(connection, selection.wanted, first, last, selection.limit + 1)
+    found = await _find(connection, selection, first, last)
     events = await _events(connection, selection, found)
     following = events[-1].index + 1 if len(found) > len(events) else max(first, last + 1)
     return LedgerEvents(events, following, last)
@@ -85,9 +88,17 @@ async def page_from(connection: Connection, selection: Selection, first: int, la
 
 async def page_before(connection: Connection, selection: Selection, before: int, last: int) -> LedgerEvents:
     newest = min(before - 1, last)
-    found = await event_index.find(connection, selection.wanted, 1, newest, selection.limit + 1, newest_first=True)
+    found = await _find(connection, selection, 1, newest, newest_first=True)
     events = await _events(connection, selection, found)
     return LedgerEvents(events, events[-1].index if len(found) > len(events) else None, last)
+
+
+async def _find(
+    connection: Connection, selection: Selection, first: int, last: int, *, newest_first: bool = False
+) -> Sequence[int]:
+    """Finds one more than a page, which tells whether another follows."""
+    wanted, limit = selection.wanted, selection.limit + 1
+    return await event_index.find(connection, wanted, first, last, limit, selection.extract, newest_first=newest_first)
 
 
 async def _events(connection: Connection, selection: Selection, indexes: Sequence[int]) -> list[LedgerEvent]:
@@ -95,14 +106,15 @@ async def _events(connection: Connection, selection: Selection, indexes: Sequenc
     return await in_turns(lambda row: describe(row[0], void=row[1], with_fields=selection.with_fields), rows)
 
 
-async def proven_event(services: Services, index: int, *, with_fields: bool) -> ProvenEvent:
-    """Raises Refused(BadRange), Unavailable."""
+async def proven_event(services: Services, req: Request, index: int, *, with_fields: bool) -> ProvenEvent:
+    """Raises Refused(BadRange, NotAuthenticated, NotAReader), Unavailable."""
     if index < 1:
         raise Refused("BadRange", "index: the log begins with entry 1")
     await require_in_log(services, index, "index")
+    [(entry, void)] = await services.ask(event_index.read, [index])
+    await services.log_access.require_shown(req, entry)
     note = await services.deps.ledger.checkpoint_over(index)
     proof = await services.deps.ledger.inclusion(index, size_of(note))
-    [(entry, void)] = await services.ask(event_index.read, [index])
     event = describe(entry, void=void, with_fields=with_fields, whole=True)
     return ProvenEvent(
         **msgspec.structs.asdict(event),

@@ -1,7 +1,7 @@
 """The log's events as they are signed. A subscriber is only a position in the log, so it can resume on any node."""
 
 import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from time import monotonic
 
 from falcon.asgi import Request, SSEvent
@@ -27,15 +27,20 @@ class Feed:
         self._has_leader = True
         self._readings: dict[tuple[Selection, int], asyncio.Task[LedgerEvents]] = {}
 
-    async def subscribe(self, req: Request, selection: Selection, position: int) -> AsyncIterator[SSEvent]:
-        """The events from `position` on. It ends if this node knows no leader, so that the client tries another."""
+    async def subscribe(
+        self, req: Request, select: Callable[[], Awaitable[Selection]], position: int
+    ) -> AsyncIterator[SSEvent]:
+        """Yields the events from `position` on. It ends if this node knows no leader, so that the client tries another.
+
+        `select` says what the subscriber may see now, or raises Refused.
+        """
         spoke_at = monotonic()
         ends_at = spoke_at + LASTS_S
         yield SSEvent(comment="connected", retry=RETRY_MS)
         async for _ in moments(req, TICK_S):
             await self._look()
             while position <= self._last and monotonic() < ends_at and not stopping_of(req).is_set():
-                page = await self._read(selection, position)
+                page = await self._read(await select(), position)
                 for event in page.events:
                     yield SSEvent(data=encode(event), event_id=str(event.index))
                     spoke_at = monotonic()
@@ -44,6 +49,7 @@ class Feed:
             if not self._has_leader:
                 return
             if monotonic() > spoke_at + HEARTBEAT_S:
+                await select()
                 yield SSEvent(comment="still here")
                 spoke_at = monotonic()
 

@@ -7,7 +7,7 @@ from typing import Annotated
 import msgspec
 from msgspec.structs import asdict
 
-from ...ledger.format.frame import parse_frame, read_u64
+from ...ledger.format.entry import parse_header
 from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.results.anonymity import sets_of
@@ -216,4 +216,4 @@ async def time_of_entry(connection: Connection, index: int | None) -> datetime |
 
 
 def time_in_header(header: bytes) -> datetime | None:
-    return to_time(read_u64(parse_frame("entry", header, 7)[2]))
+    return to_time(parse_header(header).time_us)

@@ -34,6 +34,7 @@ RSA_MODULUS_BYTES = 384
 _HASH_SIZE = 32
 _KEY_ID_SIZE = 4
 _TIME_SIZE = 8
+_COSIGNATURE_SIZE = _KEY_ID_SIZE + _TIME_SIZE + 64
 _DASH = "\N{EM DASH}"
 _CONTROL = re.compile("[\x00-\x1f]")
 
@@ -181,6 +182,12 @@ def cosignature_times(note: bytes, members: Sequence[Member]) -> list[int]:
         for name, blob in _parse_lines(split_note(note)[1])
         if (key := known.get((name, blob[:_KEY_ID_SIZE]))) and key[0] is Signature.COSIGNATURE
     ]
+
+
+def latest_cosignature_s(note: bytes) -> int:
+    """Returns the latest time in any cosignature, or 0. Nothing is verified. Raises CheckpointError."""
+    blobs = (blob for _, blob in _parse_lines(split_note(note)[1]) if len(blob) == _COSIGNATURE_SIZE)
+    return max((int.from_bytes(blob[_KEY_ID_SIZE : _KEY_ID_SIZE + _TIME_SIZE], "big") for blob in blobs), default=0)
 
 
 def encode_base64(data: bytes) -> str:

@@ -3,10 +3,12 @@
 An entry has a header, a public part, and optionally a private part. The header holds the hashes of both parts and of
 the previous header, so it commits to the whole history, and a private part can be erased without breaking the chain:
 
-    header = F(entry, u64 index, u64 term, u64 time_us, kind, SHA-256(public), private_digest, prev_hash)
+    header = F(entry, u64 index, u64 term, u64 time_us, kind, [labels,] SHA-256(public), private_digest, prev_hash)
+    leaf   = F(leaf, labels, SHA-256(header)), or the header itself if it has no labels
 
-F joins its arguments with their lengths (`frame.py`). Headers are the leaves of the Merkle tree that the nodes sign.
-Their exact bytes are stored, and never encoded again. The leader calls `seal`; readers call `parse` and `check_link`.
+F joins its arguments with their lengths (`frame.py`). The *labels* say whose entry it is. The nodes sign a Merkle tree
+of the leaves, so a server can prove an entry's labels and withhold all the rest (`withheld.py`). A header's exact bytes
+are stored, and never encoded again. The leader calls `seal`; readers call `parse` and `check_link`.
 
 >>> first = seal(prev_hash=ZERO_HASH, index=1, term=0, time_us=1, kind="Genesis", public=b"\\x80")
 >>> second = seal(prev_hash=first.hash, index=2, term=1, time_us=2, kind="TermOpened", public=b"\\x80")
@@ -17,29 +19,45 @@ True
 
 import hashlib
 import hmac
+from contextlib import suppress
 from functools import cached_property
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgpack
 import msgspec
 
 from ..raft.messages import Conf
 from .frame import FrameError, frame, frame_hash, parse_frame, read_u64, u64
-from .members import CONF_KINDS, MembershipError, membership_of
+from .members import ANNOUNCED, CONF_KINDS, MembershipError, membership_of
+from .proof import leaf_hash
 from .unpack import UnpackError, unpack
 
 ZERO_HASH = bytes(32)
 SALT_BYTES = 32
 MAX_PAYLOAD_BYTES = 16 << 20
 MAX_KIND = 64
+LABEL_BYTES = 16
 SHORT_BYTES = 1024
 CLOCK_SET_BACK = "ClockSetBack"
 """The kind of entry with which a single node returns to its clock's time, after the log was dated too far ahead."""
 NEVER_US = 2**63 - 1
+_LABELLED = frame("entry", *[b""] * 8)[: -8 * 4]
+"""How a header with labels begins: it announces eight fields."""
 
 
 class EntryError(ValueError):
     """The bytes are not a valid entry, or it does not continue the entry before."""
+
+
+class HeaderFields(NamedTuple):
+    position: bytes
+    term: bytes
+    time_us: bytes
+    kind: bytes
+    labels: bytes
+    public_hash: bytes
+    private_digest: bytes
+    prev_hash: bytes
 
 
 class Entry(msgspec.Struct, frozen=True, dict=True):
@@ -62,10 +80,17 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
     """SHA-256 of the header. The next entry has it as `prev_hash`."""
     size: int
     """How many bytes the entry needs, with its private part."""
+    labels: bytes = b""
+    """Empty if the entry is for all readers, or older than labels."""
 
     def __repr__(self) -> str:
         """Leaves out the private part, which must not get into log files."""
         return f"Entry({self.index}, term {self.term}, {self.kind})"
+
+    @property
+    def leaf(self) -> bytes:
+        """What stands for the entry in the Merkle tree."""
+        return frame("leaf", self.labels, self.hash) if self.labels else self.header
 
     @cached_property
     def fields(self) -> dict[str, Any]:
@@ -123,11 +148,12 @@ def entry_of(
     public: bytes = b"",
     private: bytes | None = None,
     salt: bytes = b"",
+    labels: bytes = b"",
 ) -> Entry:
     """Builds an entry from its parts, without checks. `place` is its index, term and time."""
     size = len(header) + len(public) + len(private or b"") + len(salt)
     header_hash = hashlib.sha256(header).digest()
-    return Entry(*place, kind, prev_hash, digest, header, public, private, salt, header_hash, size)
+    return Entry(*place, kind, prev_hash, digest, header, public, private, salt, header_hash, size, labels)
 
 
 def encode_map(fields: dict[str, Any]) -> bytes:
@@ -162,24 +188,69 @@ def seal(
     public: bytes,
     private: bytes | None = None,
     salt: bytes = b"",
+    labels: bytes = b"",
 ) -> Entry:
     """Makes the entry that follows the one with the hash `prev_hash`."""
     digest = private_digest(private, salt)
     public_hash = hashlib.sha256(public).digest()
-    header = frame("entry", u64(index), u64(term), u64(time_us), kind.encode(), public_hash, digest, prev_hash)
-    return entry_of((index, term, time_us), kind, prev_hash, digest, header, public, private, salt)
+    subject = (kind.encode(), labels) if labels else (kind.encode(),)
+    header = frame("entry", u64(index), u64(term), u64(time_us), *subject, public_hash, digest, prev_hash)
+    return entry_of((index, term, time_us), kind, prev_hash, digest, header, public, private, salt, labels)
+
+
+def header_fields(header: bytes) -> HeaderFields:
+    """Splits a header with or without labels into its fields. Raises FrameError."""
+    if header.startswith(_LABELLED):
+        fields = parse_frame("entry", header, 8)
+        check_labels(fields[4])
+    else:
+        fields = parse_frame("entry", header, 7)
+        fields.insert(4, b"")
+    return HeaderFields._make(fields)
+
+
+def check_labels(labels: bytes) -> None:
+    """Raises FrameError unless these are one or two whole labels."""
+    if len(labels) not in (LABEL_BYTES, 2 * LABEL_BYTES):
+        raise FrameError("the labels have the wrong length")
+
+
+def split_labels(labels: bytes) -> list[bytes]:
+    return [labels[start : start + LABEL_BYTES] for start in range(0, len(labels), LABEL_BYTES)]
+
+
+def leaf_of(header: bytes) -> bytes:
+    """Returns what stands for this header in the Merkle tree. A malformed one stands for itself."""
+    if header.startswith(_LABELLED):
+        with suppress(FrameError):
+            return frame("leaf", header_fields(header).labels, hashlib.sha256(header).digest())
+    return header
+
+
+def leaf_hash_of(header: bytes) -> bytes:
+    return leaf_hash(leaf_of(header))
 
 
 def parse(header: bytes, public: bytes, private: bytes | None = None, salt: bytes = b"") -> Entry:
     """Reads an entry, and checks that header, public part and (if there is one) private part belong together."""
-    try:
-        index, term, time_us, kind, public_hash, digest, prev_hash = parse_frame("entry", header, 7)
-        place = read_u64(index), read_u64(term), read_u64(time_us)
-        entry = entry_of(place, kind.decode(), prev_hash, digest, header, public, private, salt)
-    except (FrameError, UnicodeDecodeError) as error:
-        raise EntryError(f"header does not parse: {error}") from error
+    entry, public_hash = _read(header, public, private, salt)
     _check_parts(entry, public_hash)
     return entry
+
+
+def parse_header(header: bytes) -> Entry:
+    """Reads an entry as far as its header shows it. Raises EntryError."""
+    return _read(header, b"", None, b"")[0]
+
+
+def _read(header: bytes, public: bytes, private: bytes | None, salt: bytes) -> tuple[Entry, bytes]:
+    """Returns the entry, and the hash that its header states for the public part."""
+    try:
+        index, term, time_us, kind, labels, public_hash, digest, prev_hash = header_fields(header)
+        place = read_u64(index), read_u64(term), read_u64(time_us)
+        return entry_of(place, kind.decode(), prev_hash, digest, header, public, private, salt, labels), public_hash
+    except (FrameError, UnicodeDecodeError) as error:
+        raise EntryError(f"header does not parse: {error}") from error
 
 
 def _check_parts(entry: Entry, public_hash: bytes) -> None:
@@ -192,6 +263,8 @@ def _check_parts(entry: Entry, public_hash: bytes) -> None:
         raise EntryError(f"entry {entry.index}: a payload has more than {MAX_PAYLOAD_BYTES} bytes")
     if not hmac.compare_digest(hashlib.sha256(entry.public).digest(), public_hash):
         raise EntryError(f"entry {entry.index}: public payload does not match its header")
+    if entry.labels and (entry.kind in CONF_KINDS or entry.kind == ANNOUNCED):
+        raise EntryError(f"entry {entry.index}: a list of members has no labels")
     _ = entry.conf  # A list of members that cannot be read must not get into the log.
     if entry.private is None:
         if entry.salt:
@@ -227,7 +300,7 @@ def check_link(before: Entry | None, entry: Entry, latest_us: int = NEVER_US) ->
 def prev_hash_of(header: bytes) -> bytes:
     """Returns the hash of the previous entry, as this header states it. Raises EntryError."""
     try:
-        return parse_frame("entry", header, 7)[-1]
+        return header_fields(header).prev_hash
     except FrameError as error:
         raise EntryError(f"header does not parse: {error}") from error
 

@@ -10,7 +10,8 @@ from hashlib import sha256
 import msgspec
 
 from .checkpoint import Checkpoint, Member
-from .frame import FrameError, parse_frame, read_u64
+from .entry import header_fields
+from .frame import FrameError, read_u64
 from .receipt import MAX_PROOF, Receipt, ReceiptError, verify
 
 
@@ -64,7 +65,7 @@ def verify_fork(fork: SignedEntry, header: bytes, origin: str, voters: Sequence[
 def _link_of(header: bytes) -> tuple[int, bytes]:
     """Returns the index in a header, and the hash of the entry before it."""
     try:
-        index, *_, prev_hash = parse_frame("entry", header, 7)
+        index, *_, prev_hash = header_fields(header)
         return read_u64(index), prev_hash
     except FrameError as error:
         raise ForkError(f"the header does not parse: {error}") from error

@@ -9,8 +9,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from .checkpoint import Checkpoint, CheckpointError, Member, decode_base64, decode_decimal, encode_base64, verify_note
+from .entry import leaf_hash_of
 from .frame import FrameError, frame, parse_frame
-from .proof import HASH_SIZE, ProofError, leaf_hash, verify_inclusion
+from .proof import HASH_SIZE, ProofError, verify_inclusion
 
 MAGIC = "c2sp.org/tlog-proof@v1"
 # A tree of 2^63 leaves is 63 high.
@@ -88,7 +89,7 @@ def verify(receipt: Receipt, origin: str, members: Sequence[Member]) -> Checkpoi
     except CheckpointError as error:
         raise ReceiptError(str(error), "CheckpointNotSigned") from error
     try:
-        verify_inclusion(leaf_hash(receipt.header), receipt.index, checkpoint.size, receipt.proof, checkpoint.root)
+        verify_inclusion(leaf_hash_of(receipt.header), receipt.index, checkpoint.size, receipt.proof, checkpoint.root)
     except ProofError as error:
         raise ReceiptError(str(error), "NotIncluded") from error
     return checkpoint

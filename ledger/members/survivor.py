@@ -39,13 +39,13 @@ class Walk:
     evidence: bytes = b""
 
     def __post_init__(self) -> None:
-        self.tree.append(leaf_hash(self.last.header))
+        self.tree.append(leaf_hash(self.last.leaf))
 
     def take(self, entry: Entry) -> None:
         """Adds an entry. Raises EntryError if it does not follow the last one."""
         check_link(self.last, entry)
         self.last = entry
-        self.tree.append(leaf_hash(entry.header))
+        self.tree.append(leaf_hash(entry.leaf))
         self.tree.completed_tiles()  # Drop the finished tiles: only roots are needed.
         if entry.kind in CONF_KINDS:
             self.members = membership_of(entry.fields)

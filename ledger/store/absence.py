@@ -9,17 +9,19 @@ from psycopg.rows import tuple_row
 from ..format.entry import EntryError, decode_map
 from ..turns import take_turn
 
-# Apart from its kind, a header has 139 bytes unless it includes the digest of a private part.
+HAS_PRIVATE_PART = "octet_length(header) - octet_length(kind) not in (139, 159, 175)"
+"""A condition on `ledger_entry`. Those are the lengths of a header without the digest, with no label, one and two."""
+
 # A part that never came counts as erased once its entry is applied, because `ledger_erased` may lack its erasure.
 # It lists every erased ballot, though.
-_NOT_ERASED_SINGLY = """
+_NOT_ERASED_SINGLY = f"""
 select index, was_received, case when cardinality(erasures) > 0 then public end, erasures
 from ledger_entry as entry, lateral (
     select (select true from ledger_absent where index = entry.index) is null as was_received,
            array(select (select public from ledger_entry where index = by) from ledger_erased
                  where kind = entry.kind and first < last and entry.index between first and last) as erasures
     offset 0) as history
-where index = any(%b::bigint[]) and octet_length(header) - octet_length(kind) <> 139
+where index = any(%b::bigint[]) and {HAS_PRIVATE_PART}
   and not exists (select from ledger_erased where kind = entry.kind and last = entry.index and first = last offset 0)
   and (was_received or kind in ('BallotCast', 'NamedBallotCast') or index > (select index from ledger_applied))
 order by index"""

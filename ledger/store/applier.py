@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 
 from psycopg import AsyncConnection
 
-from ..format.entry import ZERO_HASH, Entry, prev_hash_of
+from ..format.entry import ZERO_HASH, Entry, leaf_hash_of, prev_hash_of
 from ..format.members import CONF_KINDS
 from ..format.merkle import TILE_WIDTH, MissingTile, TileError, TileId, Tree, edge_tiles, leaf_hash
 from ..machine import StateMachine
@@ -142,7 +142,7 @@ class Applier:
         for index, header in await tail.fetchall():
             if index > first:
                 self._check_follows(index, prev_hash_of(header))
-                leaves.append(leaf_hash(header))
+                leaves.append(leaf_hash_of(header))
             self._head = sha256(header).digest()
         if first + len(leaves) < self.applied:
             raise damaged_entry(self.applied, "it is missing")
@@ -241,7 +241,7 @@ class Applier:
                 self._end_batch()  # An erasure begins a batch: it depends on everything before it.
                 await after_batch()
             self._check_follows(entry.index, entry.prev_hash)
-            self.tree.append(leaf_hash(entry.header))
+            self.tree.append(leaf_hash(entry.leaf))
             log.debug("entry committed", extra={"index": entry.index, "kind": entry.kind, "term": entry.term})
             self._head = entry.hash
             self._batch.append(entry)

@@ -113,12 +113,6 @@ async def members_only_by(connection: Connection, tags: list[bytes], elections: 
     return await column(connection, _MEMBERS_ONLY_BY, {"tags": BytesArray(tags), "elections": BytesArray(elections)})
 
 
-async def have_members(connection: Connection, elections: list[bytes]) -> bool:
-    """Whether any of these elections is more than a deleted draft."""
-    query = f"select 1 from elections where election = any(%b::bytea[]) and {NOT_DELETED} limit 1"
-    return bool(await column(connection, query, (elections,)))
-
-
 async def has_office(connection: Connection, tag: bytes) -> bool:
     """Whether the address with this tag has a role, or is invited as a trustee."""
     return bool((await column(connection, _HAS_OFFICE, {"tag": tag}))[0])

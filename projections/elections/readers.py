@@ -1,6 +1,8 @@
 """Finds out who reads an election: the people of its family, and those of a vote that corrects it."""
 
-from ..db.rows import Connection, column
+from collections.abc import Sequence
+
+from ..db.rows import BytesArray, Connection, column
 from ..roll.electors import TAG
 from .committee import has_seat
 from .queries import NOT_DELETED
@@ -8,7 +10,7 @@ from .queries import NOT_DELETED
 # A meeting's list stands for its votes, whose rolls still have members who were taken off it since.
 _GRANTING = """
 with recursive granting (election) as (
-    select family_root(%(election)b)
+    select family_root(asked.election)
     union
     select later.election from granting cross join lateral (
         select election from rounds where first_round = granting.election
@@ -17,15 +19,15 @@ with recursive granting (election) as (
     ) as later
 )"""
 # The root counts while it is a draft, because a meeting and a call for nominations stay drafts.
-_IS_IN_EFFECT = f"(elections.eid is not null or elections.election = family_root(%(election)b) and {NOT_DELETED})"
+_IS_IN_EFFECT = f"(elections.eid is not null or elections.election = family_root(asked.election) and {NOT_DELETED})"
 _ELECTIONS = (
     "granting cross join lateral (select * from elections where election = granting.election offset 0) elections"
 )
 
 
 def _reads(user: str, tag: str) -> str:
-    """Builds the query. `user` and `tag` are SQL for an account's id and for the tag of an address."""
-    return f"""{_GRANTING}
+    """Builds the query for those `elections` that somebody reads. `user` and `tag` are SQL for her id and her tag."""
+    return f"""select asked.election from unnest(%(elections)b::bytea[]) as asked (election), lateral ({_GRANTING}
 select true from {_ELECTIONS}
 where {_IS_IN_EFFECT} and (
           audience_of(elections.election) <> 'signed-in'
@@ -35,7 +37,7 @@ where {_IS_IN_EFFECT} and (
    or {NOT_DELETED} and (
           select invited_at from invited_trustees where election = elections.election and user_id =
             (select user_id from trustee_tags where election = elections.election and tag = {tag})) is not null
-limit 1"""
+limit 1) as reader"""
 
 
 _USER_READS = _reads("%(user)b", TAG)
@@ -44,18 +46,29 @@ _ADDRESS_READS = _reads("(select user_id from accounts where tag = %(tag)b)", "%
 
 async def user_reads(connection: Connection, election: bytes, user: bytes) -> bool:
     """Tells whether the election is published, or this account is among its people. An empty `user` is nobody."""
-    return bool(await column(connection, _USER_READS, {"election": election, "user": user}))
+    return bool(await read_by_user(connection, [election], user))
+
+
+async def read_by_user(connection: Connection, elections: Sequence[bytes], user: bytes) -> list[bytes]:
+    """Lists those of the elections that `user_reads`."""
+    return await column(connection, _USER_READS, {"elections": BytesArray(elections), "user": user})
 
 
 async def address_reads(connection: Connection, election: bytes, tag: bytes) -> bool:
     """Tells the same of an address, which may have no account yet."""
-    return bool(await column(connection, _ADDRESS_READS, {"election": election, "tag": tag}))
+    return bool(await column(connection, _ADDRESS_READS, {"elections": BytesArray([election]), "tag": tag}))
 
 
 async def granting_elections(connection: Connection, election: bytes) -> list[bytes]:
     """Lists the elections whose voters read this one."""
-    query = f"{_GRANTING} select elections.election from {_ELECTIONS} where {_IS_IN_EFFECT}"
-    return await column(connection, query, {"election": election})
+    granting = f"{_GRANTING} select elections.election from {_ELECTIONS} where {_IS_IN_EFFECT}"
+    query = f"select voting.election from (select %b::bytea) as asked (election), lateral ({granting}) as voting"
+    return await column(connection, query, (election,))
+
+
+async def family_roots(connection: Connection) -> list[bytes]:
+    """Lists the meetings, and the elections that belong to no meeting and continue no round."""
+    return await column(connection, "select election from elections where family_root(election) = election")
 
 
 async def family_root(connection: Connection, election: bytes) -> bytes:

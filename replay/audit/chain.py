@@ -4,12 +4,13 @@ import re
 from contextlib import suppress
 
 from ...ledger.format.checkpoint import Checkpoint, CheckpointError, cosignature_times, read_note
-from ...ledger.format.entry import Entry, EntryError, check_link, entry_of, parse
-from ...ledger.format.frame import FrameError, parse_frame, read_u64
+from ...ledger.format.entry import Entry, EntryError, check_link, leaf_of, parse, parse_header
 from ...ledger.format.members import ANNOUNCED, CONF_KINDS, Membership, MembershipError, membership_of
 from ...ledger.format.recovery import KIND as RECOVERED
 from ...ledger.format.recovery import Recovery, contradictions, nodes_in_words, recovery_of
 from ...ledger.format.succession import Succession, SuccessionError, UnsignedRecovery
+from ...ledger.format.withheld import link_across, parse_leaf
+from ...voting.completeness import Gap
 from ...voting.outages import Outage
 from ..export.records import EndRecord
 from .report import RecoveryReport
@@ -40,8 +41,8 @@ class ChainCheck:
     def entry(self, header: bytes, public: bytes) -> Entry | None:
         state = self._state
         place = state.tree.size + 1
-        state.tree.append(header)
         entry, problem = _read(header, public)
+        state.tree.append(entry.leaf if entry else leaf_of(header))
         if problem:
             state.find("MalformedEntry", place, problem)
         if place == 1:
@@ -53,7 +54,33 @@ class ChainCheck:
             return None
         self._times.entry(entry, place)
         self._follow_members(entry, before, place)
+        self._report(state.completeness.show(entry))
         return entry
+
+    def withheld(self, leaf: bytes) -> None:
+        """Takes the leaf of an entry that an extract withholds."""
+        state = self._state
+        state.tree.append(leaf)
+        place = state.tree.size
+        before, self._before = self._before, None
+        if place == 1:
+            self._check_first(None)
+        try:
+            entry = parse_leaf(place, leaf)
+        except EntryError as error:
+            state.find("MalformedEntry", place, f"a withheld entry is no leaf: {error}")
+            return
+        self._report(state.completeness.withhold(entry))
+        self._before = entry.bare_header
+        if before is not None:  # Otherwise the gap before it was reported already.
+            try:
+                self._before = link_across(before, entry)
+            except EntryError as error:
+                state.find("ChainBroken", place, str(error))
+
+    def _report(self, gap: Gap | None) -> None:
+        if gap:
+            self._state.find("EntryWithheld", gap.position, gap.detail)
 
     def _check_link(self, entry: Entry, place: int) -> None:
         if self._before is None and place != 1:
@@ -152,10 +179,8 @@ def check_key(state: AuditState, index: int, modulus: bytes, owner: str) -> None
 def read_header(header: bytes) -> Entry | None:
     """The entry as far as its header shows it. None if this is not a header."""
     try:
-        index, term, time_us, kind, _hash, digest, prev_hash = parse_frame("entry", header, 7)
-        place = read_u64(index), read_u64(term), read_u64(time_us)
-        return entry_of(place, kind.decode(), prev_hash, digest, header)
-    except FrameError, UnicodeDecodeError:
+        return parse_header(header)
+    except EntryError:
         return None
 
 

@@ -1,11 +1,11 @@
-"""`ballot replay audit`: checks the elections in a public log."""
+"""`ballot replay audit`: checks the elections in a log."""
 
 import click
 
 from ..export.source import open_source
 from ..options import Bar, Pin, as_json, genesis_option, linked_election, organiser_key_option, read_election
 from ..reading import email_option, failures, login
-from .report import Level
+from .report import Level, Report
 from .run import audit as run_audit
 from .show import json_parts, show_report
 
@@ -46,18 +46,20 @@ def audit_command(
     reopen: bool,
     as_json: bool,
 ) -> None:
-    """Check that the elections in a public log are right.
+    """Check that the elections in a log are right.
 
     SOURCE is a file, a folder with its parts, a server's address, or an election's link. There are five levels:
 
     \b
       structure    the file and all entries can be read
-      chain        no entry was removed, added or changed
+      chain        no entry was removed, added, changed or wrongly withheld
       signatures   all signatures are valid
       ballots      nobody voted twice, and all votes cast are published
       count        the ballots are opened again, and the result is the same
 
-    What is wrong is printed with the number of its entry, the first one first.
+    What is wrong is printed with the number of its entry, the first one first. A server shows you the elections that
+    you may read, and proves that what it withholds belongs to others. For elections from before an upgrade to labels it
+    cannot prove that: the verdict is then "incomplete", with exit status 4.
 
     Give --genesis, the hash that the organiser published. Without it the audit cannot say whose log this is. For an
     election with voting codes also give --organiser-key: without it, a server may have put its own key there.
@@ -65,7 +67,7 @@ def audit_command(
     pin = Pin(genesis)
     election = election or linked_election(source)
     with failures(), login(email, source), Bar(quiet=as_json) as bar:
-        records = open_source(source, bar.reading)
+        records = open_source(source, bar.reading, election)
         report = run_audit(
             records,
             genesis_hash=pin.hash,
@@ -82,4 +84,12 @@ def audit_command(
         click.echo()
     else:
         show_report(report, pinned=pin.hash is not None)
-    raise SystemExit(0 if report.passed else 3 if report.newer or report.is_no_export else 1)
+    raise SystemExit(_exit_status(report))
+
+
+def _exit_status(report: Report) -> int:
+    if report.newer or report.is_no_export:
+        return 3
+    if report.is_incomplete:
+        return 4
+    return 0 if report.passed else 1

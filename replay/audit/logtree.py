@@ -16,9 +16,8 @@ class LogTree:
     def size(self) -> int:
         return self._tree.size
 
-    def append(self, header: bytes) -> None:
-        """Adds an entry by its header."""
-        self._tree.append(leaf_hash(header))
+    def append(self, leaf: bytes) -> None:
+        self._tree.append(leaf_hash(leaf))
         if self._tree.size % TILE_WIDTH:
             return
         for level, number, hashes in self._tree.completed_tiles():

@@ -42,7 +42,7 @@ _FOUND_BY_THE_AUDIT = {
         MalformedCheckpoint MalformedDefinition NotSkippable""",
     Level.CHAIN: """
         GenesisMissing GenesisDiffers GenesisRepeated ChainBroken CheckpointRolledBack CheckpointMisplaced
-        RootDiffers EndNotCovered RecoveryMisstated""",
+        RootDiffers EndNotCovered RecoveryMisstated EntryWithheld""",
     Level.SIGNATURES: """
         CheckpointSignature NotHandedOver KeySuperseded IdentityKeySignature OrganiserKeyDiffers DatedAhead
         DatedBack""",
@@ -64,6 +64,11 @@ CAVEAT_AFTER_RESUMPTION = (
     "silent: credentials that were issued and not cast. After the restore, nobody could claim one as unused, which"
     " would expose a dishonest registrar who voted for its holder. Compare it with the margin."
 )
+INCOMPLETE = (
+    "withheld entries are older than labels, so nothing proves that they belong to other elections. Only the full"
+    " export settles that: ask an admin for it"
+)
+"""It follows their number."""
 
 
 def reaches(stop: Level, level: Level) -> bool:
@@ -356,7 +361,8 @@ class SkippedElection:
 @dataclass(frozen=True)
 class Report:
     """The whole report. `findings` are in the order of their entries, and `more` counts those that were not kept, by
-    level and name. `level` is the last one that was checked.
+    level and name. `level` is the last one that was checked. An extract has `withheld` entries, of which the `unproven`
+    ones are older than labels, and may belong to an audited election.
     """
 
     findings: list[Finding]
@@ -372,10 +378,17 @@ class Report:
     skipped: Sequence[SkippedElection] = ()
     forks: Sequence[ForkReport] = ()
     skipped_kinds: Sequence[SkippedKind] = ()
+    withheld: int = 0
+    unproven: int = 0
 
     @property
     def passed(self) -> bool:
-        return not self.findings
+        return not self.findings and not self.unproven
+
+    @property
+    def is_incomplete(self) -> bool:
+        """Tells whether all that was shown is right, but nothing proves that it is all."""
+        return bool(self.unproven) and not self.findings
 
     @property
     def first(self) -> Finding | None:
@@ -421,6 +434,7 @@ class Report:
             "passed": self.passed,
             "newer": self.newer,
             "entries": self.entries,
+            **({"withheld": self.withheld, "unproven": self.unproven} if self.withheld else {}),
             "checkpoints": self.checkpoints,
             "genesis": self.genesis,
             "root": self.root,

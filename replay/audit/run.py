@@ -8,7 +8,8 @@ It holds every entry against the rule book as a node does, with the same tables.
 can check: all signatures, the trees, the accounting and the recount. A finding never stops it. The levels:
 
 - structure: the file, all entries and all payloads can be parsed
-- chain: every entry follows the one before, and the checkpoints have the right roots and cover the whole log
+- chain: every entry follows the one before, the checkpoints have the right roots and cover the whole log, and an
+  extract withholds nothing of the elections that it shows
 - signatures: all signatures are valid, the old members signed each change of members, and each key has one purpose
 - ballots: definition and roll are right, each voter got one credential, all votes cast are published, none twice
 - count: the ballots are opened and sealed again, the count is the same to the byte, and the nodes agree with it
@@ -28,7 +29,7 @@ from ...voting.fold import fold
 from ...voting.life_cycle import Status
 from ...voting.scheme import vote_kinds
 from ...voting.unreadable import NOT_SKIPPABLE, is_marked_wrongly
-from ..export.records import CheckpointRecord, EndRecord, ExportError, Record
+from ..export.records import CheckpointRecord, EndRecord, ExportError, Record, WithheldRecord
 from . import earlier, preparation  # noqa: F401 Importing them registers their checks.
 from .accounting import account, note_checkpoint
 from .chain import ChainCheck
@@ -49,6 +50,7 @@ PROGRESS_ENTRIES = 256
 MANY_ENTRIES = 4096
 MOST_WORKERS = 61
 """Windows has no larger pools of processes."""
+SIGN_IN = "Only an election's voters, committee and trustees can read it: sign in as one of them, with --email ADDRESS"
 
 
 class NoSuchElection(LookupError):
@@ -86,6 +88,7 @@ def audit(
     try:
         reader = _Reader(state, genesis_hash, progress)
         reader.read(records)
+        _require_shown(state, election)
         skipped = _narrow(state, election)
         forks = list(check_forks(state))
         elections = _count(state, progress, level, organisers, reopen=reopen)
@@ -105,10 +108,23 @@ def audit(
             skipped=skipped,
             forks=forks,
             skipped_kinds=list(state.unreadable.skipped_kinds.values()),
+            withheld=state.completeness.withheld,
+            unproven=state.completeness.unproven(state.unreadable.related(election) if election else None),
         )
     finally:
         pool.close()
         state.close()
+
+
+def _require_shown(state: AuditState, election: bytes) -> None:
+    """Raises NoSuchElection if a sound extract lacks the election that was asked for, or withholds all."""
+    completeness = state.completeness
+    if not completeness.withheld or state.findings.seen:
+        return
+    if election and not completeness.shows(election):
+        raise NoSuchElection(f"this extract does not show the election {b64(election)}. {SIGN_IN}")
+    if completeness.is_empty:
+        raise NoSuchElection(f"this extract withholds every election. {SIGN_IN}")
 
 
 def _narrow(state: AuditState, election: bytes) -> list[SkippedElection]:
@@ -175,6 +191,9 @@ class _Reader:
             self.chain.checkpoint(record.note)
             if self.chain.covered == state.tree.size:
                 note_checkpoint(state)
+            return None
+        if isinstance(record, WithheldRecord):
+            self.chain.withheld(record.leaf)
             return None
         members = state.membership
         if entry := self.chain.entry(record.header, record.public):

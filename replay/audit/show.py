@@ -24,6 +24,7 @@ from ..terminal import say
 from .report import (
     CAVEAT,
     CAVEAT_AFTER_RESUMPTION,
+    INCOMPLETE,
     LEVELS,
     CorrectionReport,
     ElectionReport,
@@ -44,6 +45,8 @@ def show_report(report: Report, *, pinned: bool) -> None:
         say(f"audit: no verdict, this is {NO_EXPORT}")
         return
     say(f"{report.entries} entries, {report.checkpoints} checkpoints, genesis {report.genesis}")
+    if report.withheld:
+        say(f"this is an extract: it withholds {report.withheld} entries about other elections and about accounts")
     if not pinned:
         say("the genesis is not pinned: nothing here says whose ledger it is (see --genesis)")
     for recovery in report.recoveries:
@@ -88,6 +91,9 @@ def show_report(report: Report, *, pinned: bool) -> None:
     if report.first is not None:
         say(f"the first that is broken: entry {report.first.index}, {report.first.detail}")
     reservations = _reservation(report) + _forks(report) + _changed_rounds(*report.elections)
+    if report.is_incomplete:
+        say(f"All that is shown is right. But {report.unproven} {INCOMPLETE}.", f"audit: incomplete{reservations}")
+        return
     say(f"audit: {'PASS' if report.passed else 'FAIL'}{reservations}")
 
 
@@ -112,7 +118,7 @@ def _reservation(report: Report) -> str:
 
 def _forks(report: Report) -> str:
     places = ", ".join(f"entry {fork.lost_at}" for fork in report.forks)
-    return f"; but the log FORKED at {places} (see NOTICE)" if places and report.passed else ""
+    return f"; but the log FORKED at {places} (see NOTICE)" if places and not report.findings else ""
 
 
 def _changed_rounds(*elections: ElectionReport) -> str:

@@ -9,6 +9,7 @@ from ...ledger.format.entry import Entry
 from ...ledger.format.members import Membership
 from ...ledger.format.proof import CompactRange
 from ...voting import tables as t
+from ...voting.completeness import Completeness
 from ...voting.counting.conditions import Electorates, electorates
 from ...voting.definitions.definition import Definition
 from ...voting.election.book import definition_of, election_of, kinds_of
@@ -150,6 +151,7 @@ class AuditState:
         self.forks: list[t.RecordedFork] = []
         self.elections: dict[bytes, AuditedElection] = {}
         self.unreadable = Unreadable()
+        self.completeness = Completeness()
         self.further_rounds: set[bytes] = set()  # Those that may still be running.
         self.touched: set[bytes] = set()  # The elections that changed since the last checkpoint.
         self.owners: dict[bytes, str] = {}  # Whose each RSA key is.

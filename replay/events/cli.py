@@ -2,17 +2,18 @@
 
 import json
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing
+from functools import partial
 
 import click
 import msgspec
 
 from ...ledger.format.base64url import b64
-from ...voting.readable import EventFilter, require_known_kinds
+from ...voting.readable import EventFilter, LedgerEvent, require_known_kinds
 from ...voting.unreadable import UnreadableEntry
 from ..export.answer import Gone, SourceError, is_url
-from ..export.download import Downloaded, records_of
+from ..export.download import Downloaded, ExtractChanged, records_of
 from ..export.records import CutShort, Record
 from ..export.source import open_source
 from ..options import Pin, accept_option, as_json, genesis_option, linked_election, read_election
@@ -47,21 +48,36 @@ def log_command(
     email: str | None,
     as_json: bool,
 ) -> None:
-    """Print one line for each event of a public log.
+    """Print one line for each event of a log.
 
     SOURCE is a file, a folder with its parts, a server's address, or an election's link. An event is printed once its
-    hash, its place in the chain and the nodes' signatures are verified. With --json, each line is one object.
+    hash, its place in the chain and the nodes' signatures are verified. With --json, each line is one object. A server
+    withholds the events about accounts, and about elections that you do not read.
     """
     if follow and not is_url(source):
         raise click.UsageError("--follow needs a server's address")
     wanted = EventFilter(kinds, election or linked_election(source))
-    with failures(), login(email, source), closing(EventReader(Pin(genesis).hash, accepted)) as reader:
-        for records in _downloads(source) if follow else [open_source(source)]:
-            reported = len(reader.unreadable.entries)
-            for signed in reader.read(records, wanted.matches):
-                say(json.dumps(msgspec.to_builtins(signed.event)) if as_json else one_line(signed.event))
-            _require_possible(wanted, reader)
-            _warn_of(reader.unreadable.entries[reported:])
+    pin = Pin(genesis)
+    printed_up_to = 0
+    with failures(), login(email, source):
+        while True:
+            try:
+                with closing(EventReader(pin.hash, accepted)) as reader:
+                    for event in _events(reader, source, wanted, follow=follow):
+                        if event.index > printed_up_to:
+                            say(json.dumps(msgspec.to_builtins(event)) if as_json else one_line(event))
+                            printed_up_to = event.index
+                return
+            except ExtractChanged:
+                say("The elections that you read have changed, so the log is verified again from entry 1.", err=True)
+
+
+def _events(reader: EventReader, source: str, wanted: EventFilter, *, follow: bool) -> Iterator[LedgerEvent]:
+    for records in _downloads(source, wanted.election) if follow else [open_source(source, election=wanted.election)]:
+        reported = len(reader.unreadable.entries)
+        yield from (signed.event for signed in reader.read(records, wanted.matches))
+        _require_possible(wanted, reader)
+        _warn_of(reader.unreadable.entries[reported:])
 
 
 @click.command("show")
@@ -81,6 +97,8 @@ def show_command(
     """
     with failures(), login(email, source), closing(EventReader(Pin(genesis).hash, accepted)) as reader:
         signed = next(reader.read(open_source(source), lambda entry: entry.index == index, whole=True), None)
+    if signed is None and index <= reader.covered:
+        raise NoVerdict(f"entry {index} is withheld: it is about an account, or about somebody else's election")
     if signed is None:
         raise NoVerdict(f"there is no entry {index}: this log ends at entry {reader.covered}")
     if as_json:
@@ -98,7 +116,8 @@ def _require_possible(wanted: EventFilter, reader: EventReader) -> None:
     except ValueError as error:
         raise click.BadParameter(str(error), param_hint="--kind") from error
     if wanted.election and wanted.election not in reader.elections:
-        raise click.BadParameter(f"no event names {b64(wanted.election)}", param_hint="--election")
+        scope = " that this extract shows" if reader.completeness.withheld else ""
+        raise click.BadParameter(f"no event{scope} names {b64(wanted.election)}", param_hint="--election")
 
 
 def _warn_of(unreadable: list[UnreadableEntry]) -> None:
@@ -106,21 +125,21 @@ def _warn_of(unreadable: list[UnreadableEntry]) -> None:
         say(f"A newer version wrote entry {entry.position}, so related entries are not marked if void.", err=True)
 
 
-def _downloads(node: str) -> Iterator[Iterator[Record]]:
+def _downloads(node: str, election: bytes) -> Iterator[Iterator[Record]]:
     """A server's export, and then again and again what it has gained."""
-    progress = Downloaded()
-    yield records_of(node, progress)
+    download = partial(records_of, node, Downloaded(), election=election)
+    yield download()
     while True:
-        yield _next_records(node, progress)
+        yield _next_records(download)
 
 
-def _next_records(node: str, progress: Downloaded) -> Iterator[Record]:
-    """The records after `progress`, however long the server is away."""
+def _next_records(download: Callable[[], Iterator[Record]]) -> Iterator[Record]:
+    """Continues the download, however long the server is away."""
     has_warned = False
     while True:
         time.sleep(FOLLOW_S)
         try:
-            yield from records_of(node, progress)
+            yield from download()
             return
         except SourceError as error:
             if not isinstance(error.__cause__, Gone | CutShort):

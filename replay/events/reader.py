@@ -1,6 +1,7 @@
 """Reads events from an export, and releases each only once a verified checkpoint covers it.
 
-It reads every entry and filters them itself, so a server cannot leave a matching one out.
+It reads every entry and filters them itself, so a server cannot leave a matching one out. An extract withholds an
+election only as a whole.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
@@ -11,13 +12,15 @@ from ...ledger.format.entry import Entry, EntryError, check_link, parse
 from ...ledger.format.members import membership_of
 from ...ledger.format.newer import NEWER
 from ...ledger.format.succession import Succession, SuccessionError
+from ...ledger.format.withheld import link_across, parse_leaf
+from ...voting.completeness import Completeness, Gap
 from ...voting.events import KINDS
 from ...voting.readable import LedgerEvent, describe, named_election
 from ...voting.unreadable import Unreadable
 from ..audit.logtree import LogTree
 from ..audit.scratch import Scratch
 from ..audit.succession import Follower
-from ..export.records import CheckpointRecord, EntryRecord, Record
+from ..export.records import CheckpointRecord, EntryRecord, Record, WithheldRecord
 from ..rebuild.memory import PublicState
 
 
@@ -45,6 +48,7 @@ class EventReader:
         self.elections: set[bytes] = set()
         self.kinds: set[str] = set()
         self.unreadable = Unreadable()
+        self.completeness = Completeness()
 
     def close(self) -> None:
         self._scratch.close()
@@ -60,6 +64,8 @@ class EventReader:
                 void = self._apply(entry)
                 if is_wanted(entry):
                     unsigned.append(describe(entry, void=void, whole=whole))
+            elif isinstance(record, WithheldRecord):
+                self._pass(record)
             elif isinstance(record, CheckpointRecord):
                 checkpoint, signers = self._verify(record.note)
                 yield from (SignedEvent(event, checkpoint, signers) for event in unsigned)
@@ -71,7 +77,8 @@ class EventReader:
         entry = parse(record.header, record.public)
         check_link(self._previous, entry)
         self._previous = entry
-        self._tree.append(entry.header)
+        self._tree.append(entry.leaf)
+        _refuse(self.completeness.show(entry))
         if self._members is None:
             self._members = Follower(self._founders(entry), self._tree, self._accepted)
             return entry
@@ -80,6 +87,12 @@ class EventReader:
         except SuccessionError as error:
             raise EntryError(str(error)) from error
         return entry
+
+    def _pass(self, record: WithheldRecord) -> None:
+        entry = parse_leaf(self._tree.size + 1, record.leaf)
+        self._previous = link_across(self._previous, entry)
+        self._tree.append(entry.leaf)
+        _refuse(self.completeness.withhold(entry))
 
     def _founders(self, entry: Entry) -> Succession:
         if entry.kind != "Genesis":
@@ -115,3 +128,8 @@ class EventReader:
             raise EntryError(f"entries {self.covered + 1} to {size} do not lead to the root that the nodes signed")
         self.covered = size
         return checkpoint, note_signers(note, succession.signers(note))
+
+
+def _refuse(gap: Gap | None) -> None:
+    if gap:
+        raise EntryError(f"entry {gap.position} is withheld, although {gap.detail}")

@@ -1,10 +1,11 @@
-"""`ballot replay export`: downloads the public log."""
+"""`ballot replay export`: downloads the log, or the caller's extract of it."""
 
+from functools import partial
 from pathlib import Path
 
 import click
 
-from ..options import Bar
+from ..options import Bar, linked_election, read_election
 from ..reading import email_option, failures, login
 from ..terminal import say
 from .answer import is_url
@@ -14,16 +15,18 @@ from .download import download
 @click.command("export")
 @click.argument("url")
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
+@click.option("--election", metavar="ID", callback=read_election, help="Only this election and its related votes.")
 @email_option
-def export_command(url: str, file: Path, email: str | None) -> None:
-    """Download the public log into FILE.
+def export_command(url: str, file: Path, election: bytes, email: str | None) -> None:
+    """Download the log into FILE.
 
-    URL is a server's address. If the connection breaks, the download continues by itself. If it ends early, run the
-    same command again, also with another server's URL: it continues from FILE.part. FILE itself is replaced only when
-    everything is there.
+    URL is a server's address, or an election's link. You get the elections that you may read, and the others are
+    withheld. If the connection breaks, the download continues by itself. If a download of the whole log ends early, run
+    the same command again, also with another server's URL: it continues from FILE.part. FILE itself is replaced only
+    when everything is there.
     """
     if not is_url(url):
         raise click.UsageError("URL must start with http:// or https://")
     with failures(), login(email, url), Bar(quiet=False) as bar:
-        done = download(url, file, lambda count, total: bar.show("entries", count, total))
-    say(f"{file}: {file.stat().st_size} bytes, {done.count} entries")
+        done = download(url, file, partial(bar.show, "entries"), election or linked_election(url))
+    say(f"{file}: {file.stat().st_size} bytes, {done.count} entries" + (" (an extract)" if done.extract else ""))

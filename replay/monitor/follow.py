@@ -129,9 +129,9 @@ class _Answers(Public):
 
     def __init__(self, connections: Connections, first: int) -> None:
         super().__init__(connections, first)
-        self.kept: list[tuple[str, Mapping[str, int], bytes]] = []
+        self.kept: list[tuple[str, Mapping[str, int | str], bytes]] = []
 
-    async def get_at(self, node: int, path: str, query: Mapping[str, int] | None = None) -> Reply:
+    async def get_at(self, node: int, path: str, query: Mapping[str, int | str] | None = None) -> Reply:
         reply = await super().get_at(node, path, query)
         self.kept.append((path, query or {}, reply.body))
         return reply

@@ -16,8 +16,8 @@ from ...voting.events import KINDS
 from ...voting.fold import fold
 from ...voting.rules import violation
 from ...voting.state import MemoryTables, Scope, Table
-from ..export.answer import SourceError, node_digest, read_entries
-from ..export.records import EntryRecord, Record
+from ..export.answer import NEEDS_WHOLE_LOG, SourceError, node_digest, read_entries
+from ..export.records import EntryRecord, Record, WithheldRecord
 
 SAME = "same"
 DIFFERENT = "DIFFERENT"
@@ -101,9 +101,11 @@ class Compared:
 
 
 def entries_of(records: Iterable[Record], at: int | None = None) -> Iterator[Entry]:
-    """Yields an export's entries up to index `at`, and checks their chain. Raises EntryError, ExportError, TooShort."""
+    """Yields a whole log's entries up to `at`, and checks their chain. Raises EntryError, ExportError, SourceError."""
     before: Entry | None = None
     for record in records:
+        if isinstance(record, WithheldRecord):
+            raise SourceError(f"this is an extract, which withholds entries. {NEEDS_WHOLE_LOG}")
         if isinstance(record, EntryRecord):
             entry = parse(record.header, record.public)
             check_link(before, entry)

@@ -16,7 +16,8 @@ from ballot.local.cluster import Cluster, ClusterNode
 from ballot.node.recover import recover
 from ballot.replay.audit.report import Report
 from ballot.replay.audit.run import audit
-from ballot.replay.export.records import read_export, stream_export
+from ballot.replay.export.records import read_export
+from ballot.replay.export.stream import stream_export
 from tests.chaos.machines import send, with_descendants
 from tests.support.ledgers import (
     add,

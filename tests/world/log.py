@@ -65,6 +65,7 @@ def follow(before: Entry | None, event: NewEvent, term: int = 1, time_us: int = 
         public=event.public,
         private=event.private,
         salt=b"" if event.private is None else event.salt or salt,
+        labels=event.labels,
     )
 
 
@@ -186,7 +187,7 @@ class Log:
     def take(self, entry: Entry) -> Entry:
         """An entry as it is, wherever it was sealed."""
         self.entries.append(entry)
-        self.tree.append(leaf_hash(entry.header))
+        self.tree.append(leaf_hash(entry.leaf))
         return entry
 
     # -- decisions

@@ -50,6 +50,7 @@ export const KINDS = {
   ContestsDirected: { election: id, by: blob, voter: id, holder: id, digest: hash, withdrawn: truth, signer: optional(hash), signature: optional(bytes(64)) },
   HolderInstructed: { election: id, by: blob, voter: id, holder: id, digest: hash, signer: optional(hash), signature: optional(bytes(64)) },
   ProxyDirected: { election: id, by: blob, voter: id, holder: id, digest: hash, signer: optional(hash), signature: optional(bytes(64)) },
+  LabelsBegan: {},
   CodeFileLost: { election: id, vote: optional(id) },
   MailBounced: { election: id, kind: label },
   MailClaimed: { election: id, kind: label, round: count, first: count, count: count, last: truth },
@@ -338,5 +339,5 @@ export const GROUPS = {
   meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "RollCalled", "SittingCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],
   mail: ["MailBounced", "MailClaimed", "MailOrdered", "MailReported", "NominationMailUpdated", "RemindersPlanned"],
   records: ["AddressesKept", "ArchiveChanged", "AudienceChanged", "ErasureAsked", "NominationsErased", "PrivateErased", "RecordsKept", "VotersErased", "VotersKept"],
-  servers: ["ApiKeyCreated", "ApiKeyRevoked", "ApiKeyUsed", "BrandingSet", "ClockSetBack", "ClusterRecovered", "ForkAcknowledged", "ForkRecorded", "Genesis", "IdentityKeyEnrolled", "LimitedApiKeyCreated", "MembersAnnounced", "NodeAdded", "NodeKeyRotated", "NodeRemoved", "PagesPublished", "PasswordChanged", "RecoveryCodeUsed", "RecoveryCodesRenewed", "RoleGranted", "RoleWithdrawn", "SecondStepDisabled", "SecondStepEnabled", "TermOpened", "TrusteeKeyOffered", "UserRegistered"],
+  servers: ["ApiKeyCreated", "ApiKeyRevoked", "ApiKeyUsed", "BrandingSet", "ClockSetBack", "ClusterRecovered", "ForkAcknowledged", "ForkRecorded", "Genesis", "IdentityKeyEnrolled", "LabelsBegan", "LimitedApiKeyCreated", "MembersAnnounced", "NodeAdded", "NodeKeyRotated", "NodeRemoved", "PagesPublished", "PasswordChanged", "RecoveryCodeUsed", "RecoveryCodesRenewed", "RoleGranted", "RoleWithdrawn", "SecondStepDisabled", "SecondStepEnabled", "TermOpened", "TrusteeKeyOffered", "UserRegistered"],
 };

@@ -6,6 +6,7 @@ from secrets import token_bytes
 from typing import Any
 
 from ...client.api import Api
+from ...client.cursor import entries_after
 from ...client.log import Log
 from ...client.organiser import Organiser
 from ...client.scheme import SignedInVoting
@@ -48,7 +49,7 @@ class NamedVoting(SignedInVoting):
         shown, names = await Organiser(api).election(election), set[bytes]()
         if shown["published_at"] is None:
             return names
-        async for entry in log.after(await log.entry(shown["closed_at"]), shown["published_at"]):
+        async for entry in entries_after(log, await log.entry(shown["closed_at"]), shown["published_at"]):
             with suppress(EventError):
                 event = read_event(entry) if entry.kind == NamedBallotsPublished.__name__ else None
                 if isinstance(event, NamedBallotsPublished) and event.eid == unb64(shown["eid"]):

@@ -14,6 +14,7 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from ...ledger.format.frame import frame_hash
 from .. import tables as t
+from ..labels import label_of
 from ..life_cycle import CANCELLED, DRAFT, IN_MEETING, Status, When
 from ..state import Place, Plus, View, clear, put
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
@@ -126,6 +127,9 @@ class AddVote(Command, frozen=True):
 class VoteAdded(Event, frozen=True, kw_only=True):
     election: Id
     vote: Id
+
+    def labels(self) -> bytes:
+        return label_of(self.election) + label_of(self.vote)
 
 
 class OrderAgenda(Command, frozen=True):

@@ -66,7 +66,7 @@ class LogWalk:
         if index == 1:
             self._origin = membership_of(entry.fields).origin
         self._head = entry.hash
-        self.tree.append(leaf_hash(header))
+        self.tree.append(leaf_hash(entry.leaf))
         return entry
 
     def _compare(self, note: bytes) -> None:

@@ -14,7 +14,8 @@ from ballot.ledger.format.newer import NEWER
 from ballot.ledger.store.migrate import migrate
 from ballot.local.embedded import EmbeddedPostgres
 from ballot.projections.digest import public_digest
-from ballot.replay.export.records import CheckpointRecord, EntryRecord, NoCheckpoint, stream_export
+from ballot.replay.export.records import CheckpointRecord, EntryRecord
+from ballot.replay.export.stream import NoCheckpoint, stream_export
 from ballot.replay.rebuild.database import NotFresh, rebuild
 from tests.support.auditing import rebuilt, run
 from tests.support.exporting import Exporting, as_bytes, serving

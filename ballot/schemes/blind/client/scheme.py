@@ -121,7 +121,7 @@ async def claim_unused(log: Log, secrets: Secrets, ballot_key: RSAPrivateKey, ke
     bpk = rsa.modulus(ballot_key)
     index = number_in((await log.public.claim(claim_fields(secrets, bpk))).json(), "index")
     claimed = {"eid": secrets.eid, "bpk": bpk, "prefix": secrets.prefix, "credential": secrets.credential}
-    await log.told(index, "CredentialUnused", claimed, as_member=False)
+    await log.told(index, "CredentialUnused", claimed, anonymously_of=secrets.eid)
     keep(replace(secrets, claimed_at=index))
     return index
 

@@ -10,6 +10,7 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ....client import vote
 from ....client.account import Account
+from ....client.cursor import entries_after
 from ....client.log import Log
 from ....client.organiser import Organiser
 from ....client.trust import Untrusted, doubting, number_in
@@ -172,7 +173,7 @@ class Trustee:
     async def _is_annulled(self, board: ProvenBoard) -> bool:
         """Reads the log from the close to its newest checkpoint, whatever a node says of the vote."""
         newest = max(board.checkpoint.size, self.account.api.index)
-        async for entry in self.log.after(await self.log.entry(board.closed_at), newest):
+        async for entry in entries_after(self.log, await self.log.entry(board.closed_at), newest, {"VoteAnnulled"}):
             with suppress(EntryError):  # A malformed entry is void.
                 if entry.kind == "VoteAnnulled" and entry.fields.get("eid") == board.election.eid:
                     return True

@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from typing import Any, LiteralString
 
 from ....ledger.format import rsa
-from ....ledger.format.entry import ZERO_HASH, seal
 from ....ledger.raft.core import LEADER
 from ....ledger.raft.quorum import majority
+from ....ledger.store.absence import HAS_PRIVATE_PART
 from ....projections.db.rows import Connection, column, select
 from ....projections.jobs.duty import DueElection, Duty
 from ....voting.attestation import board_message
@@ -19,17 +19,12 @@ _DUE = """
 select elections.*, boards.agree, boards.differ, (select max(index) from ledger_applied) as applied
 from elections join boards using (election) where attested and status = 'published' and erased_at is null"""
 
-# A node that was away may lack private parts that are erased. Then it cannot compare. A cast that never had one has a
-# shorter header.
-_COMPLETE = """
+# A node that was away may lack private parts that are erased. Then it cannot compare.
+_COMPLETE = f"""
 select not exists (
     select from ledger_entry as entry left join ledger_private as private using (index)
     where entry.kind = 'BallotCast' and entry.index between %b and %b and position(%b in entry.public) > 0
-      and private.index is null and octet_length(entry.header) >= %b)"""
-
-_WITH_PRIVATE = len(
-    seal(prev_hash=ZERO_HASH, index=1, term=1, time_us=1, kind="BallotCast", public=b"", private=b"").header
-)
+      and private.index is null and {HAS_PRIVATE_PART})"""
 
 _COMPARED = """
 with recorded as (select name from casts where eid = %b and cast_at < %b),
@@ -75,7 +70,7 @@ class Attesting(Duty[ToAttest]):
         number, closed_at = node.settings.node, election.closed_at
         if await column(connection, _SAID, (name, board, number)):
             return None
-        [is_complete] = await column(connection, _COMPLETE, (election.opened_at, closed_at, eid, _WITH_PRIVATE))
+        [is_complete] = await column(connection, _COMPLETE, (election.opened_at, closed_at, eid))
         [(digest, agrees, stands)] = await select(connection, _COMPARED, (eid, closed_at, eid, eid, eid))
         # A node that was behind may have erased the ballots meanwhile.
         if not (is_complete and stands):

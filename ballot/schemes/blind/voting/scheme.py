@@ -4,8 +4,7 @@ import hmac
 
 from msgspec import UNSET, UnsetType
 
-from ....ledger.format.entry import SALT_BYTES, private_digest
-from ....ledger.format.frame import parse_frame
+from ....ledger.format.entry import SALT_BYTES, header_fields, private_digest
 from ....ledger.format.receipt import Receipt
 from ....voting.definitions.definition import CommonDefinition
 from ....voting.election.book import also_reads
@@ -50,7 +49,7 @@ class BlindScheme(Scheme[BlindDefinition]):
         return UNSET if definition.claims_s is UNSET else closed_us + definition.claims_s * 1_000_000
 
     def records_ballot(self, receipt: Receipt, ballot: bytes) -> bool:
-        *_, digest, _ = parse_frame("entry", receipt.header, 7)
+        digest = header_fields(receipt.header).private_digest
         return len(receipt.salt) == SALT_BYTES and hmac.compare_digest(digest, private_digest(ballot, receipt.salt))
 
 

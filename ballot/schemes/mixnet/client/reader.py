@@ -6,17 +6,20 @@ from collections.abc import Iterator, Mapping
 from hashlib import sha256
 from typing import Any, Literal
 
-from ....client.api import Api
+from ....client.api import Api, NoAnswer
 from ....client.chair import Chair
+from ....client.cursor import Cursor
 from ....client.log import Log
 from ....client.organiser import Organiser
 from ....client.trust import Untrusted, UpdateNeeded, doubting
 from ....ledger.format.base64url import unb64
 from ....ledger.format.entry import Entry
 from ....ledger.format.newer import NEWER
+from ....ledger.format.withheld import Withheld
 from ....voting import events as e
 from ....voting import tables as t
 from ....voting.anonymity import AnonymitySet, Ballots, Candidacy, EarlierVote, anonymity_sets
+from ....voting.completeness import Completeness
 from ....voting.election.book import Violation, definition_of, election_of, enforce, objections
 from ....voting.election.roll import franchise_of
 from ....voting.fold import fold
@@ -29,7 +32,11 @@ from ..voting.casting import MixBallotCast
 from ..voting.record import DecidedStep, MixRecord
 from ..voting.turns import opened_election
 
-BATCH = 500
+MOST_READINGS = 3
+
+
+class _ExtractChanged(Exception):
+    """The election's family has grown, so entries that were withheld may be needed now."""
 
 
 class ElectionReader:
@@ -54,7 +61,8 @@ class ElectionReader:
         self._earlier: list[tuple[bytes, Literal["repeat", "second_round"]]] = []
         self._voters: dict[bytes, set[bytes]] = defaultdict(set)  # Everybody who was ever on each roll.
         self._candidacies: list[Candidacy] = []
-        self._newest: Entry | None = None
+        self._cursor = Cursor(1, self._election)
+        self._completeness = Completeness()
 
     @property
     def election(self) -> t.Election:
@@ -63,6 +71,11 @@ class ElectionReader:
         if row is None:
             raise Untrusted("the log does not have this election")
         return row
+
+    @property
+    def unproven(self) -> int:
+        """How many withheld entries are older than labels, and could belong to this election."""
+        return self._completeness.unproven(self._followed)
 
     def anonymity_sets(self) -> list[AnonymitySet]:
         """Those of the online ballots so far."""
@@ -84,24 +97,26 @@ class ElectionReader:
 
     async def catch_up(self) -> None:
         """Reads at least as far as the nodes' answers have reached. Raises Untrusted, Refused, NoAnswer."""
-        try:
-            await self._read()
-        except BaseException:
-            self._reset()  # Entries are proven only when the last one has come.
-            raise
+        for _ in range(MOST_READINGS):
+            try:
+                return await self._read()
+            except BaseException as error:
+                self._reset()  # A page may be applied only in part.
+                if not isinstance(error, _ExtractChanged):
+                    raise
+        raise NoAnswer("the election's meeting or rounds keep changing: try again")
 
     async def _read(self) -> None:
-        batch: list[Entry] = []
-        if self._newest is None:
+        cursor = self._cursor
+        if cursor.position == 1:
             self._followed = await self._related()
-            self._newest = await self._log.entry(1)
-            batch.append(self._newest)
-        async for entry in self._log.after(self._newest, max(self._api.index, self._newest.index)):
-            batch.append(entry)
-            if len(batch) == BATCH:
-                await asyncio.to_thread(self._apply, batch)
-                batch = []
-        await asyncio.to_thread(self._apply, batch)
+        last = (await self._log.checkpoint(max(self._api.index, cursor.position - 1, 1))).size
+        while cursor.position <= last:
+            extract = cursor.extract if cursor.position > 1 else None
+            page = await cursor.read(self._log, last)
+            if extract not in (None, cursor.extract):
+                raise _ExtractChanged
+            await asyncio.to_thread(self._apply, page)
         if affecting := self._unreadable.affecting(self._election):
             raise UpdateNeeded(affecting[0].detail)
 
@@ -130,9 +145,17 @@ class ElectionReader:
             found.append((unb64(shown["first_round"]), "second_round"))
         return found
 
-    def _apply(self, entries: list[Entry]) -> None:
-        for entry in entries:
-            self._newest = entry
+    def _shown(self, page: list[Entry | Withheld]) -> Iterator[Entry]:
+        """Yields the entries that are shown. Raises Untrusted if one is withheld that should not be."""
+        completeness = self._completeness
+        for entry in page:
+            if gap := completeness.show(entry) if isinstance(entry, Entry) else completeness.withhold(entry):
+                raise Untrusted(f"entry {gap.position} is withheld, although {gap.detail}")
+            if isinstance(entry, Entry):
+                yield entry
+
+    def _apply(self, page: list[Entry | Withheld]) -> None:
+        for entry in self._shown(page):
             if self._unreadable.skips(entry):
                 continue
             try:
@@ -183,7 +206,7 @@ class ElectionReader:
 
 
 async def input_names(api: Api, log: Log, election: bytes) -> set[bytes]:
-    """The SHA-256 of every ballot that counts so far. It reads the whole log, so nobody learns which one is ours."""
+    """The SHA-256 of every ballot that counts so far. It reads them all, so nobody learns which one is ours."""
     reader = ElectionReader(api, log, election)
     await reader.catch_up()
     return reader.names

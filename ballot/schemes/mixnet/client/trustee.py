@@ -63,6 +63,8 @@ class CountApproval:
     key: Sequence[Fingerprint] = ()
     sets: Sequence[AnonymitySet] = ()
     is_resumed: bool = False
+    unproven: int = 0
+    """So many withheld entries are older than labels. A dishonest server could hide another count among them."""
 
     @property
     def exposed(self) -> list[AnonymitySet]:
@@ -192,6 +194,7 @@ class MixTrustee:
             key=await asyncio.to_thread(fingerprints, turns.opened.keys),
             sets=reader.anonymity_sets(),
             is_resumed=bool(election.resumed_at),
+            unproven=reader.unproven,
         )
 
     async def count(self, approved: bytes, *, wait: bool = True, report: Report = lambda activity: None) -> bool:

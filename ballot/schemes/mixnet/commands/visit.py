@@ -182,6 +182,8 @@ class Visit:
     def _ask(self, approval: CountApproval) -> None:
         if approval.is_resumed and not self.yes and click.confirm("Was it ever counted before the restore?", err=True):
             raise SecondInput("a second count could show a vote: do not count, and tell the organiser")
+        if approval.unproven:
+            confirm(self.yes, "Only an admin's audit of the full log shows that nothing is hidden. Go on without it?")
         if not self.yes and click.confirm("Have you counted this election before, on another device?", err=True):
             confirm(False, "Two counts of different ballots can show a vote. Was the check code exactly the same?")
         confirm(self.yes, "Count these ballots?")
@@ -229,6 +231,8 @@ def _show(approval: CountApproval) -> str:
         lines += [f"WARNING      it was closed early, and was to end on {closes:%Y-%m-%d %H:%M} UTC"]
     if approval.is_resumed:
         lines += ["WARNING      it went on after the server was restored: count only if it was never counted before"]
+    if approval.unproven:
+        lines += [f"WARNING      older withheld entries that may belong to this election: {approval.unproven}"]
     if approval.counted_early:
         lines += ["WARNING      the organiser started the count before the time that was announced"]
     if approval.late_voters:

@@ -1,0 +1,31 @@
+"""The leader begins the labels in an upgraded log: see `voting/election/labelling.py`."""
+
+from collections.abc import Sequence
+from typing import Any, LiteralString
+
+from ...ledger.raft.core import LEADER
+from ...voting.election.labelling import BeginLabels
+from ..db.rows import Connection
+from .duty import DueWork, Duty
+
+_DUE = """
+select ''::bytea as election
+where not exists (select from labelling)
+  and not exists (select from elections where status in ('open', 'closed', 'published'))"""
+
+
+class Labelling(Duty[DueWork]):
+    """It waits until every node runs a version with labels, and no election is open or being counted."""
+
+    name = "labelling"
+    row = DueWork
+
+    def due(self) -> tuple[LiteralString, Sequence[Any]]:
+        return _DUE, ()
+
+    async def look(self, connection: Connection) -> Sequence[DueWork]:
+        is_ready = self._node.core.role == LEADER and self._node.version.current >= BeginLabels.since
+        return await super().look(connection) if is_ready else ()
+
+    async def work(self, connection: Connection, election: DueWork) -> None:
+        await self.record(BeginLabels())
