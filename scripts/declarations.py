@@ -8,6 +8,7 @@ from msgspec import inspect
 
 from ballot.voting.election.acts import AttributedAct
 from ballot.voting.events import FINDINGS, KINDS, Cause, Event
+from ballot.voting.labels import ACCOUNT_KINDS
 from ballot.voting.life_cycle import Status
 from ballot.voting.readable import MEANINGS
 from ballot.voting.scheme import scheme_casting
@@ -107,6 +108,9 @@ export const KINDS = {table(kinds)};
 /** The events that voters cause, and those of them that record a ballot. */
 export const VOTERS_KINDS = {json.dumps([kind for kind, event in declared() if event.cause is Cause.VOTER])};
 export const BALLOT_KINDS = {json.dumps([kind for kind, _ in declared() if scheme_casting(kind)])};
+
+/** Unless they name an election, these have the label of the empty id. */
+export const ACCOUNT_KINDS = {json.dumps(sorted(ACCOUNT_KINDS))};
 
 /** The states of its election in which an event may come. */
 export const LIFE_CYCLE = {table(states)};

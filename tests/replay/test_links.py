@@ -73,5 +73,5 @@ def test_a_file_that_is_no_export_gets_no_verdict(content, tmp_path):
     file = tmp_path / "election.ballots"
     file.write_bytes(content)
     result = run("audit", file)
-    assert (result.exit_code, result.output) == (3, "audit: no verdict, this is not a ballot export of version 1\n")
-    assert verdict(file) == (3, f"audit: no verdict, {file} is not a ballot export of version 1")
+    assert (result.exit_code, result.output) == (3, "audit: no verdict, this is not a ballot export\n")
+    assert verdict(file) == (3, f"audit: no verdict, {file} is not a ballot export")

@@ -17,7 +17,7 @@ import { normalForm } from "../../web/lib/definitions/names.mjs";
 import { equal, hex, unhex, utf8 } from "../../web/lib/format/bytes.mjs";
 import { verifyNote } from "../../web/lib/format/checkpoint.mjs";
 import * as codes from "../../web/lib/format/codes.mjs";
-import { readEntry } from "../../web/lib/format/entry.mjs";
+import { leafOf, readEntry } from "../../web/lib/format/entry.mjs";
 import { readExport } from "../../web/lib/format/export.mjs";
 import { frame, frameHash, parseFrame } from "../../web/lib/format/frame.mjs";
 import { isConsistent, isIncluded, leafHash, Tree } from "../../web/lib/format/merkle.mjs";
@@ -58,7 +58,7 @@ const CHECKS = {
     const { entry, problem } = readEntry(...bytesOf(one, "header", "public"));
     if (problem || entry === null) return false;
     const numbers = [entry.index, entry.term, entry.timeUs].map(Number);
-    const hashes = [entry.prevHash, entry.digest, entry.hash, leafHash(unhex(one.header))].map(hex);
+    const hashes = [entry.prevHash, entry.digest, entry.hash, leafHash(leafOf(unhex(one.header)))].map(hex);
     const digest = one.private === undefined ? "" : hex(frameHash("private", ...bytesOf(one, "salt", "private")));
     return (
       same(numbers, [one.index, one.term, one.time_us]) &&

@@ -158,6 +158,9 @@ export const KINDS = {
 export const VOTERS_KINDS = ["BallotCast", "CredentialIssued", "CredentialUnused", "CastAnnounced", "MixBallotCast", "NamedBallotCast"];
 export const BALLOT_KINDS = ["BallotCast", "MixBallotCast", "NamedBallotCast"];
 
+/** Unless they name an election, these have the label of the empty id. */
+export const ACCOUNT_KINDS = ["AddressesKept", "ErasureAsked", "PasswordChanged", "PrivateErased", "RecoveryCodeUsed", "RecoveryCodesRenewed", "SecondStepDisabled", "SecondStepEnabled", "UserRegistered"];
+
 /** The states of its election in which an event may come. */
 export const LIFE_CYCLE = {
   MeetingAdjourned: when(["draft"], "ballots", "OutsideMeeting"),

@@ -71,7 +71,7 @@
  * @property {(kept: any) => string} receiptFile
  * @property {(log: Log, id: string, kept: any, from: number) => Promise<any[][] | null>} [countedAnswers] The voter's
  *   own answers as they were counted, or null if the count does not have them. Only where a receipt shows the vote.
- * @property {(log: Log, kept: any) => Promise<boolean>} [isCounted] In its place, where a receipt does not.
+ * @property {(log: Log, id: string, kept: any) => Promise<boolean>} [isCounted] In its place, where a receipt does not.
  * @property {(kept: any) => string} [votingFile] Only where a vote can be begun and not cast. Then the page offers to
  *   go on at another device, and the `Voter` has `privateCode`, `resumeLink`, `resumeFile` and `regain`.
  * @property {() => Promise<BallotTests>} [loadTests] Only where a voter can test a ballot instead of casting it.

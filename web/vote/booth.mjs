@@ -608,7 +608,7 @@ export class Booth extends Paper {
     const from = this.shown?.published_at ?? secrets.recorded.index;
     const { log } = await this.voter();
     if (this.scheme.isCounted) {
-      this.isIncluded = await this.scheme.isCounted(log, secrets);
+      this.isIncluded = await this.scheme.isCounted(log, this.id, secrets);
       return this.show("inclusion");
     }
     this.#readKept(secrets);

@@ -34,7 +34,7 @@ function inPieces(bytes) {
 for (const id of followed) {
   const asked = [];
   const ask = async (_, path) => {
-    asked.push(Number(path.split("=")[1]));
+    asked.push(Number(path.split("from=")[1]));
     return new Response(inPieces(asked.length === 1 ? data.subarray(0, -100) : data.subarray(starts[asked[1] - 1])));
   };
   const log = new AuditedLog(/** @type {any} */ ({ ask }), seen, id, {}, 4000);

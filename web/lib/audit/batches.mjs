@@ -25,6 +25,7 @@ export async function* inBatches(pieces, before = 0, batchBytes = BATCH_BYTES) {
       for (const record of reader.read(piece)) {
         records.push(copied(record));
         if (record.type === "entry") bytes += record.header.length + record.public.length;
+        if (record.type === "withheld") bytes += record.leaf.length;
         if (record.type !== "checkpoint" || bytes < batchBytes) continue;
         yield { records: records.splice(0), isBroken: false };
         bytes = 0;

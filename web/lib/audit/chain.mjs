@@ -3,7 +3,7 @@
 import { longLivedFlaw } from "../cryptography/keycheck.mjs";
 import { equal, hex } from "../format/bytes.mjs";
 import { cosignatureTimes, NoteError, readNote } from "../format/checkpoint.mjs";
-import { linkProblem, readEntry } from "../format/entry.mjs";
+import { leafOf, linkProblem, readEntry } from "../format/entry.mjs";
 import {
   contradictions,
   MembersError,
@@ -13,6 +13,7 @@ import {
   Succession,
   voters,
 } from "../format/members.mjs";
+import { parseLeaf } from "../format/withheld.mjs";
 import { TimeCheck } from "./times.mjs";
 
 const weak = new Map();
@@ -40,7 +41,7 @@ export class ChainCheck {
   async entry(header, publicPart) {
     const { state } = this;
     const place = state.tree.size + 1;
-    state.tree.append(header);
+    state.tree.append(leafOf(header));
     const { entry, problem } = readEntry(header, publicPart);
     if (problem) state.find("structure", "MalformedEntry", place, problem);
     if (place === 1) this.checkFirst(entry);
@@ -53,7 +54,33 @@ export class ChainCheck {
     if (entry === null || problem) return null;
     this.times.entry(entry, place);
     await this.followMembers(entry, before, place);
+    this.report(state.completeness.show(entry));
     return entry;
+  }
+
+  /** Takes the leaf of an entry that an extract withholds. @param {Uint8Array} leaf */
+  withheld(leaf) {
+    const { state, before } = this;
+    state.tree.append(leaf);
+    const place = state.tree.size;
+    if (place === 1) this.checkFirst(null);
+    const entry = parseLeaf(leaf);
+    this.before = entry?.bareHeader ?? null;
+    if (entry === null) {
+      state.find("structure", "MalformedEntry", place, "a withheld entry is no leaf");
+      return;
+    }
+    this.report(state.completeness.withhold(entry, place));
+    if (before === null) return; // The gap before it was reported already.
+    // A labelled leaf shows no term or time, so those of the entry before stay the lower bounds.
+    this.before ??= { ...before, index: BigInt(place), hash: entry.hash };
+    const broken = entry.bareHeader && linkProblem(before, entry.bareHeader);
+    if (broken) state.find("chain", "ChainBroken", place, broken);
+  }
+
+  /** @param {import("./completeness.mjs").Gap | null} gap */
+  report(gap) {
+    if (gap) this.state.find("chain", "EntryWithheld", gap.position, gap.detail);
   }
 
   checkFirst(entry) {

@@ -1,8 +1,10 @@
 // @ts-check
 // How an event is read from an entry.
 
-import { KINDS, MEANINGS } from "../../schemes/events.mjs";
+import { ACCOUNT_KINDS, KINDS, MEANINGS } from "../../schemes/events.mjs";
+import { equal } from "../format/bytes.mjs";
 import { bytesUpTo, id, optional } from "../format/fields.mjs";
+import { labelsOf } from "../format/labels.mjs";
 import { UnpackError, unpack } from "../format/msgpack.mjs";
 import { NEWER } from "../format/newer.mjs";
 
@@ -50,10 +52,17 @@ function listsFit({ voters, decimals, groups, keys }) {
 export const isMarkedWrongly = (kind, event) => event.skippable === true && !("skippable" in KINDS[kind]);
 
 /**
- * The fields of an entry's payload as an object. Throws EventError, UnknownKind.
- * @param {{kind: string, publicPart: Uint8Array}} entry
+ * Returns the labels for an event's header. An event for all readers has none.
+ * @param {string} kind @param {{election?: Uint8Array}} event
  */
-export function readEvent({ kind, publicPart }) {
+export const labelsOfEvent = (kind, event) =>
+  event.election || ACCOUNT_KINDS.includes(kind) ? labelsOf(kind, event) : new Uint8Array();
+
+/**
+ * The fields of an entry's payload as an object. Throws EventError, UnknownKind.
+ * @param {{kind: string, labels?: Uint8Array, publicPart: Uint8Array}} entry
+ */
+export function readEvent({ kind, labels, publicPart }) {
   if (!Object.hasOwn(KINDS, kind)) throw new UnknownKind(`${NEWER} (the kind ${kind} is not known)`);
   let fields;
   try {
@@ -71,5 +80,7 @@ export function readEvent({ kind, publicPart }) {
   }
   if (fields.get("skippable") === true) event.skippable = true;
   if (kind === "VotersAdded" && !listsFit(event)) throw new EventError("a list does not fit the voters");
+  if (labels?.length && !equal(labels, labelsOfEvent(kind, event)))
+    throw new EventError("its header has the wrong labels");
   return event;
 }

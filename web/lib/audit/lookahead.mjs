@@ -2,7 +2,8 @@
 // Reads the records of an export in order, and lets a rule look at those to come.
 
 import { equal, utf8 } from "../format/bytes.mjs";
-import { FrameError, parseFrame } from "../format/frame.mjs";
+import { headerFields } from "../format/entry.mjs";
+import { FrameError } from "../format/frame.mjs";
 import { EventError, readEvent } from "./events.mjs";
 
 /** @import { Event, Kind } from "./events.mjs" */
@@ -52,10 +53,12 @@ export class Lookahead {
     const name = utf8(kind);
     return this.#waiting
       .filter(({ type }) => type !== "end" && type !== "checkpoint")
-      .flatMap(({ header, public: publicPart }, position) => {
+      .flatMap(({ type, header, public: publicPart }, position) => {
+        if (type === "withheld") return [];
         try {
-          if (!equal(parseFrame("entry", header, 7)[3], name)) return [];
-          return [{ index: current + 1 + position, event: readEvent({ kind, publicPart }) }];
+          const fields = headerFields(header);
+          if (!equal(fields.kind, name)) return [];
+          return [{ index: current + 1 + position, event: readEvent({ kind, labels: fields.labels, publicPart }) }];
         } catch (error) {
           if (error instanceof FrameError || error instanceof EventError) return [];
           throw error;

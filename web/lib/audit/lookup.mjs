@@ -1,7 +1,7 @@
 // One's own ballot in a log that was audited.
 
 import { equal, hex, unbase64 } from "../format/bytes.mjs";
-import { checkReceipt, leafOf, ReceiptError } from "../format/receipt.mjs";
+import { checkReceipt, isLabelledFor, leafHashOf, ReceiptError } from "../format/receipt.mjs";
 
 /** The file is none that the booth, or `ballot voter`, saved after a vote. */
 export class NoReceipt extends Error {}
@@ -36,6 +36,7 @@ export async function findBallot(state, { eid, body, receipt }) {
     return { ...about, found: election.status === "tallied" ? "counted" : "published" };
   }
   const fate = await fateOf(state, receipt, body);
+  if (fate !== "other" && !isLabelledFor(receipt, election.id)) return { ...about, found: "other" };
   return { ...about, found: fate === "recorded" && election.publishedAt ? "missing" : fate };
 }
 
@@ -53,7 +54,7 @@ async function fateOf({ memberLists, recoveries, tree }, receipt, body) {
     const until = Number(memberLists[at + 1]?.[0] ?? Infinity);
     if (size < until && size <= tree.size && equal(tree.root(Number(size)), root)) return "recorded";
     if (recoveries.some(({ index }) => index === until))
-      return tree.has(proven.index - 1, leafOf(receipt)) ? "recorded" : "missing";
+      return tree.has(proven.index - 1, leafHashOf(receipt)) ? "recorded" : "missing";
   }
   return "other";
 }

@@ -114,7 +114,8 @@ export function summary(state, checkpoints, elections) {
   const isForged = failed.has("chain") || findings.some(({ name }) => name === "CheckpointSignature");
   const newer = findings.length > 0 && findings[0].detail.startsWith(NEWER) && !isForged;
   const verdict = (/** @type {Level} */ level) => (newer ? "not checked" : failed.has(level) ? "fail" : unfailed);
-  const { tooNew } = state;
+  const { tooNew, unproven } = state;
+  const { withheld } = state.completeness;
   const skipped = state.unreadable.entries
     .filter((entry) => !tooNew.includes(entry))
     .map(({ election, index }) => ({ election, index }));
@@ -122,9 +123,10 @@ export function summary(state, checkpoints, elections) {
   return {
     ...(skipped.length > 0 && { skipped }),
     ...(skippedKinds.length > 0 && { skipped_kinds: skippedKinds }),
-    passed: findings.length === 0,
+    passed: findings.length === 0 && !unproven,
     newer,
     entries: state.tree.size,
+    ...(withheld > 0 && { withheld, unproven }),
     checkpoints,
     genesis: hex(state.genesis),
     root: hex(state.tree.root()),

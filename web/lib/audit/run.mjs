@@ -2,7 +2,7 @@
 // The audit of an export: records in, a report out. Nothing in the export is believed for being there.
 
 import { turns } from "../client/turns.mjs";
-import { hex } from "../format/bytes.mjs";
+import { base64url, hex, unhex } from "../format/bytes.mjs";
 import { ExportError } from "../format/export.mjs";
 import { ChainCheck } from "./chain.mjs";
 import { runHere } from "./checks.mjs";
@@ -21,8 +21,11 @@ import { namedElection } from "./unreadable.mjs";
  * @typedef {AsyncIterable<{records: Iterable<any>}>} Batches
  */
 
+/** An extract is sound, but lacks what was asked for. So there is no verdict. */
+export class NoSuchElection extends Error {}
+
 /**
- * Audits records (see `readExport`).
+ * Audits records (see `readExport`). Throws NoSuchElection.
  * @param {Iterable<any>} records
  * @param {string} [pinned] The hash of the genesis in hex, or empty.
  * @param {Tell} [tell] Hears how far it is.
@@ -57,6 +60,7 @@ export async function auditAll(
   const chain = new ChainCheck(state, pinned);
   await readAll(records, state, chain, run);
   await state.settle(run, (done, total) => tell("check", done, total));
+  requireShown(state);
   for (const { level, name, index, detail } of state.tooNew) state.find(level, name, index, detail);
   for (const id of state.elections.keys()) if (state.unreadable.affecting(id).length) state.elections.delete(id);
   const covered = [...state.elections.values()].filter((election) => !election.isList && state.covers(election));
@@ -80,6 +84,14 @@ export async function auditAll(
   }
   const forks = checkForks(state, covered);
   return { report: { ...summary(state, chain.checkpoints, elections), ...(forks.length > 0 && { forks }) }, state };
+}
+
+/** Throws NoSuchElection if a sound extract lacks an election that was asked for, or withholds all. @param {AuditState} state */
+function requireShown({ completeness, findings, only }) {
+  if (!completeness.withheld || findings.total) return;
+  const missing = only.find((id) => !completeness.shows(id));
+  if (missing) throw new NoSuchElection(`this extract does not show the election ${base64url(unhex(missing))}`);
+  if (completeness.isEmpty) throw new NoSuchElection("this extract withholds every election");
 }
 
 /** @param {Iterable<any> | Batches} records @param {AuditState} state @param {ChainCheck} chain @param {Run} run */
@@ -115,6 +127,7 @@ export async function readRecords(records, state, chain, onEnd = () => {}) {
     hasEnded = record.type === "end";
     if (hasEnded) onEnd(record);
     else if (record.type === "checkpoint") chain.checkpoint(record.note);
+    else if (record.type === "withheld") chain.withheld(record.leaf);
     else await takeEntry(state, await chain.entry(record.header, record.public));
     await turn();
   }

@@ -5,6 +5,7 @@ import { hex } from "../format/bytes.mjs";
 import { keyHash } from "../format/frame.mjs";
 import { Tree } from "../format/merkle.mjs";
 import { NEWER } from "../format/newer.mjs";
+import { Completeness } from "./completeness.mjs";
 import { FINISHED } from "./life-cycle.mjs";
 import { Lookahead } from "./lookahead.mjs";
 import { Listing, NO_BYTES } from "./tables.mjs";
@@ -65,6 +66,7 @@ class Findings {
 export class AuditState {
   findings = new Findings();
   unreadable = new Unreadable();
+  completeness = new Completeness();
   tree = new Tree();
   /** @type {{origin: string, nodes: Node[]} | null} */
   members = null;
@@ -145,6 +147,12 @@ export class AuditState {
   get tooNew() {
     const { only, unreadable } = this;
     return only.length ? [...new Set(only.flatMap((id) => unreadable.affecting(id)))] : unreadable.entries;
+  }
+
+  /** The number of withheld entries that are older than labels, and could belong to an election that is checked. */
+  get unproven() {
+    const { only, unreadable } = this;
+    return this.completeness.unproven(only.length ? only.flatMap((id) => [...unreadable.related(id)]) : undefined);
   }
 
   /** Events that are yet to come, for checking many at once. @template {Kind} K @param {K} kind */

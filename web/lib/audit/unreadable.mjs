@@ -3,7 +3,8 @@
 // ballot/voting/unreadable.py explains it. Ids are in hex.
 
 import { KINDS } from "../../schemes/events.mjs";
-import { fromUtf8, hex } from "../format/bytes.mjs";
+import { hex } from "../format/bytes.mjs";
+import { firstRoundIn } from "../format/labels.mjs";
 import { unpack } from "../format/msgpack.mjs";
 
 /**
@@ -83,15 +84,5 @@ function fieldsOf(publicPart) {
     return fields instanceof Map ? fields : new Map();
   } catch {
     return new Map();
-  }
-}
-
-/** The one field that is read from a definition of any version. @param {Uint8Array} definition */
-function firstRoundIn(definition) {
-  try {
-    const { first_round: id } = JSON.parse(fromUtf8(definition));
-    return typeof id === "string" ? id : "";
-  } catch {
-    return "";
   }
 }

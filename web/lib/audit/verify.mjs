@@ -2,14 +2,14 @@
 //
 //   node verify.mjs EXPORT... [--genesis HASH] [--organiser-key FINGERPRINT]... [--json]
 //
-// With --json one line a file. Exit status: 0 when all pass, 1 when one fails, 2 for wrong usage, and 3 when none
-// fails but one has no verdict.
+// With --json one line a file. Exit status: 0 when all pass, 1 when one fails, 2 for wrong usage, and if none fails,
+// 3 when one has no verdict, and 4 when one is incomplete.
 
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { NO_EXPORT, readExport } from "../format/export.mjs";
 import { NEWER } from "../format/newer.mjs";
-import { audit } from "./run.mjs";
+import { audit, NoSuchElection } from "./run.mjs";
 
 const USAGE = "usage: node verify.mjs EXPORT... [--genesis HASH] [--organiser-key FINGERPRINT]... [--json]";
 
@@ -23,6 +23,7 @@ const OPTIONS = {
 const PASSED = 0;
 const FAILED = 1;
 const NO_VERDICT = 3;
+const INCOMPLETE = 4;
 
 const ENDINGS = { concluded: "concluded without a vote", unopened: "ended without being opened" };
 
@@ -49,6 +50,10 @@ function showCorrections(corrections) {
 
 function show(file, report) {
   console.log(`${file}: ${report.entries} entries, ${report.checkpoints} checkpoints, genesis ${report.genesis}`);
+  if (report.withheld)
+    console.log(
+      `  this is an extract: it withholds ${report.withheld} entries about other elections and about accounts`,
+    );
   for (const { level, name, index, detail } of report.findings)
     console.log(`  ${level} ${name} at entry ${index}: ${detail}`);
   for (const { index } of report.recoveries)
@@ -101,8 +106,16 @@ function show(file, report) {
   const changed = [...new Set(rounds.filter(({ changes }) => changes.length).map(({ election }) => election))];
   const reservation = changed.length ? `; but the organiser CHANGED a further round: ${changed.join(", ")}` : "";
   if (report.newer) console.log(`audit: no verdict, ${NEWER}`);
-  else console.log(`audit: ${report.passed ? "PASS" : "FAIL"}${reservation}`);
+  else if (isIncomplete(report)) {
+    console.log(
+      `All that is shown is right. But ${report.unproven} withheld entries are older than labels, so nothing proves that ` +
+        "they belong to other elections. Only the full export settles that: ask an admin for it.",
+    );
+    console.log(`audit: incomplete${reservation}`);
+  } else console.log(`audit: ${report.passed ? "PASS" : "FAIL"}${reservation}`);
 }
+
+const isIncomplete = (report) => !report.passed && !report.findings.length;
 
 /** Reads a file, or says why it cannot. @param {string} file */
 function bytesOf(file) {
@@ -118,16 +131,21 @@ function bytesOf(file) {
 async function verify(file) {
   const bytes = bytesOf(file);
   if (!bytes) return NO_VERDICT;
-  const report = await audit(readExport(bytes), genesis.toLowerCase(), undefined, organisers);
+  const report = await audit(readExport(bytes), genesis.toLowerCase(), undefined, organisers).catch((error) => {
+    if (!(error instanceof NoSuchElection)) throw error;
+    console.error(`audit: no verdict on ${file}: ${error.message}. Download it again, signed in as one of its readers`);
+  });
+  if (!report) return NO_VERDICT;
   const isNoExport = !report.entries && report.findings[0]?.detail === NO_EXPORT;
   if (json) console.log(JSON.stringify(report));
   else if (isNoExport) console.log(`audit: no verdict, ${file} is ${NO_EXPORT}`);
   else show(file, report);
   if (isNoExport || report.newer) return NO_VERDICT;
+  if (isIncomplete(report)) return INCOMPLETE;
   return report.passed ? PASSED : FAILED;
 }
 
 const { files, genesis, organisers, json } = read();
 const statuses = [];
 for (const file of files) statuses.push(await verify(file));
-process.exitCode = statuses.includes(FAILED) ? FAILED : Math.max(...statuses);
+process.exitCode = [FAILED, NO_VERDICT, INCOMPLETE].find((status) => statuses.includes(status)) ?? PASSED;

@@ -7,10 +7,10 @@ import { readNote, verifyNote } from "../format/checkpoint.mjs";
 import { frame, parseFrame } from "../format/frame.mjs";
 import { isRestore, RECOVERED, typed, voters } from "../format/members.mjs";
 import { isConsistent, isIncluded, leafHash } from "../format/merkle.mjs";
-import { checkReceipt, checkRecordedFor, foundersOf, leafOf, noteOf } from "../format/receipt.mjs";
+import { checkReceipt, checkRecordedFor, foundersOf, leafHashOf, noteOf } from "../format/receipt.mjs";
 import { changesOf, readAccepted } from "./changes.mjs";
 import { NoAnswer, UnconfirmedRecovery } from "./nodes.mjs";
-import { demand, Reader } from "./reader.mjs";
+import { demand, fieldsOf, Reader } from "./reader.mjs";
 
 const POLL_MS = 100;
 const PATIENCE_MS = 20_000;
@@ -79,12 +79,21 @@ export class Log {
     return this.#lists.at(-1)[1];
   }
 
-  /** Entry `index`, proven to be in a tree that a majority signed. Throws Untrusted, and what the verifier throws. */
-  async entry(index, { asMember = true } = {}) {
-    return this.#acrossRecovery(() => this.#provenEntry(index, asMember));
+  /**
+   * Entry `index`, proven to be in a tree that a majority signed. Throws Untrusted, and what the verifier throws.
+   * `anonymouslyOf`: it never sends a login, and names this eid instead.
+   */
+  async entry(index, { anonymouslyOf: eid = null } = {}) {
+    return this.#acrossRecovery(async () => {
+      const checkpoint = await this.#covering(index);
+      const entry = await this.reader.entry(index, { asMember: !eid, eid });
+      await this.#included(entry, checkpoint);
+      demand(!entry.labels.length || fieldsOf(entry), `entry ${index} is void`);
+      return entry;
+    });
   }
 
-  async #provenEntry(index, asMember) {
+  async #covering(index) {
     const deadline = Date.now() + PATIENCE_MS;
     if (this.#mayBeLost) await this.#follow(await this.reader.checkpoint());
     while (this.#newest.size < index) {
@@ -92,9 +101,7 @@ export class Log {
       await this.#follow(await this.reader.checkpoint());
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
-    const [checkpoint, entry] = [this.#newest, await this.reader.entry(index, { asMember })];
-    await this.#included(entry, checkpoint);
-    return entry;
+    return this.#newest;
   }
 
   /**
@@ -147,8 +154,7 @@ export class Log {
 
   /** The newest checkpoint, which covers entry `index`. Throws as `entry`. */
   async checkpoint(index) {
-    await this.entry(index);
-    return this.#newest;
+    return this.#acrossRecovery(() => this.#covering(index));
   }
 
   /**
@@ -173,7 +179,7 @@ export class Log {
     const newest = this.#newest;
     const { size, root } = readNote(noteOf(text));
     if (size <= newest.size && (await this.#isPrefix({ size: Number(size), root }, newest))) return false;
-    return index > newest.size || !equal(await this.#provenLeaf(index, newest), leafOf(text));
+    return index > newest.size || !equal(await this.#provenLeaf(index, newest), leafHashOf(text));
   }
 
   /** Finds an entry's hash in the proof that adds it to the tree. Reading the entry may need a login. */

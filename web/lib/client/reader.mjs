@@ -1,10 +1,12 @@
-// What the nodes show of the public log, and what they claim to prove it with: whoever asks has to check.
+// What the nodes show of the log, and what they claim to prove it with: whoever asks has to check.
 
-import { base64url, unbase64url } from "../format/bytes.mjs";
-import { readEntry } from "../format/entry.mjs";
+import { base64url, equal, unbase64url } from "../format/bytes.mjs";
+import { leafOf, readEntry } from "../format/entry.mjs";
 import { frame } from "../format/frame.mjs";
+import { labelsOf } from "../format/labels.mjs";
 import { leafHash } from "../format/merkle.mjs";
-import { NoAnswer, send, sendPatiently, Untrusted } from "./nodes.mjs";
+import { unpack } from "../format/msgpack.mjs";
+import { NoAnswer, Refused, send, sendPatiently, Untrusted } from "./nodes.mjs";
 
 export { Untrusted };
 
@@ -16,7 +18,7 @@ export const demand = (holds, reason) => {
 export class Reader {
   /**
    * @param {string[]} nodes
-   * @param {import("./account.mjs").Account | null} [member] Asks for entries where the log is kept for members. Never
+   * @param {import("./account.mjs").Account | null} [member] Asks for entries that are only for readers. Never
    *   for what follows a ballot: no node can make a voter sign in just after casting.
    */
   constructor(nodes, member = null) {
@@ -29,29 +31,30 @@ export class Reader {
     return new Uint8Array(await (await send(this.nodes, "/api/ledger/checkpoint")).arrayBuffer());
   }
 
-  /** An entry, with `leaf`, its hash in the tree. */
-  async entry(index, { asMember = false } = {}) {
-    const { entries } = await this.#get(`entries?from=${index}&to=${index}`, asMember);
+  /** An entry, with `leaf`, its hash in the tree. Some kinds need no login if their `eid` is named. */
+  async entry(index, { asMember = false, eid = null } = {}) {
+    const { entries } = await this.#get(
+      `entries?from=${index}&to=${index}${eid ? `&eid=${base64url(eid)}` : ""}`,
+      asMember,
+    );
     demand(entries.length === 1, `entry ${index} is not shown`);
+    if (entries[0].leaf)
+      throw new Refused({ status: 403, refusal: "NotAReader", detail: `entry ${index} is withheld` });
     const entry = read(entries[0]);
     demand(entry.index === BigInt(index), `entry ${index} calls itself ${entry.index}`);
     return entry;
   }
 
-  /** All entries from `first` on, in order, as far as the node has them. */
-  async *entries(first) {
-    for (let from = first; from !== null;) {
-      const { entries, next } = await this.#get(`entries?from=${from}`, true);
-      yield* entries.map(read);
-      from = next;
-    }
+  /** { entries, last }: an election's extract from entry `first` on, as `cursor.mjs` reads it. */
+  page(first, election) {
+    return this.#reaching(`entries?from=${first}&election=${base64url(election)}`, first, true);
   }
 
   /** The entries with lists of members, from `first` on and within the first `size`, in order. */
   async membershipEntries(first, size) {
     const found = [];
     for (let from = first; from !== null;) {
-      const { entries, next } = await this.#members(from, size);
+      const { entries, next } = await this.#reaching(`members?from=${from}`, size);
       found.push(...entries.map(read));
       from = next;
     }
@@ -59,11 +62,11 @@ export class Reader {
   }
 
   /** A checkpoint is signed a moment before every node shows its entries. So this asks again, for most of a second. */
-  async #members(from, size) {
+  async #reaching(path, size, asMember = false) {
     for (const pauseMs of [0, 30, 150, 600]) {
       if (pauseMs) await new Promise((done) => setTimeout(done, pauseMs));
       for (const nodes of this.#rotations()) {
-        const found = await this.#get(`members?from=${from}`, false, nodes);
+        const found = await this.#get(path, asMember, nodes);
         if (found.last >= size) return found;
       }
     }
@@ -126,5 +129,15 @@ export function read(shown) {
   const [header, publicPart] = [shown.header, shown.public].map(unbase64url);
   const { entry, problem } = readEntry(header, publicPart);
   demand(!problem, `an entry that does not parse: ${problem}`);
-  return { ...entry, leaf: leafHash(header) };
+  return { ...entry, leaf: leafHash(leafOf(header)) };
+}
+
+/** Returns the fields of an entry about an election, or null if its payload or its labels make it void. */
+export function fieldsOf({ kind, labels, publicPart }) {
+  try {
+    const fields = Object.fromEntries(unpack(publicPart, { textKeys: true }));
+    return !labels.length || equal(labels, labelsOf(kind, fields)) ? fields : null;
+  } catch {
+    return null;
+  }
 }

@@ -167,6 +167,11 @@ export class BaseVoter {
   async #corrected({ corrections = [] }, eid, definition, asMember) {
     if (!corrections.length) return undefined;
     const { corrected } = await import("./corrections.mjs");
-    return corrected((index) => this.log.entry(index, { asMember }), corrections, eid, definition);
+    return corrected(
+      (index) => this.log.entry(index, { anonymouslyOf: asMember ? null : eid }),
+      corrections,
+      eid,
+      definition,
+    );
   }
 }

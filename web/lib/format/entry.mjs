@@ -2,11 +2,37 @@
 
 import { sha256 } from "../cryptography/sha256.mjs";
 import { equal, fromUtf8, toBigInt } from "./bytes.mjs";
-import { FrameError, parseFrame } from "./frame.mjs";
+import { FrameError, frame, parseFrame } from "./frame.mjs";
+import { LABEL_BYTES } from "./labels.mjs";
 import { CONF_KINDS, MembersError, readMembers } from "./members.mjs";
 import { UnpackError, unpack } from "./msgpack.mjs";
 
 const MAX_PAYLOAD_BYTES = 16 * 2 ** 20;
+/** Where a header announces the number of its fields. */
+const COUNT_AT = frame("entry").length - 1;
+
+/** Splits a header with or without labels into its fields. Throws FrameError. */
+export function headerFields(header) {
+  const fields = parseFrame("entry", header, header[COUNT_AT] === 8 ? 8 : 7);
+  if (fields.length === 8) checkLabels(fields[4]);
+  else fields.splice(4, 0, new Uint8Array());
+  const [index, term, time, kind, labels, publicHash, digest, prevHash] = fields;
+  return { index, term, time, kind, labels, publicHash, digest, prevHash };
+}
+
+export function checkLabels({ length }) {
+  if (length !== LABEL_BYTES && length !== 2 * LABEL_BYTES) throw new FrameError("the labels have the wrong length");
+}
+
+/** Returns what stands for a header in the Merkle tree. A malformed one stands for itself. */
+export function leafOf(header) {
+  try {
+    const { labels } = headerFields(header);
+    return labels.length ? frame("leaf", labels, sha256(header)) : header;
+  } catch {
+    return header;
+  }
+}
 
 /**
  * { entry, problem }: `entry` is what the header tells, null when it is no header; `problem` is empty when header and
@@ -16,12 +42,12 @@ export function readEntry(header, publicPart) {
   let entry = null;
   let publicHash;
   try {
-    const [index, term, time, kind, hashed, digest, prevHash] = parseFrame("entry", header, 7);
+    const { index, term, time, kind, publicHash: hashed, ...rest } = headerFields(header);
     if (index.length !== 8 || term.length !== 8 || time.length !== 8)
       throw new FrameError("a number of another length");
     publicHash = hashed;
     entry = { index: toBigInt(index), term: toBigInt(term), timeUs: toBigInt(time), kind: fromUtf8(kind) };
-    Object.assign(entry, { digest, prevHash, publicPart, hash: sha256(header) });
+    Object.assign(entry, rest, { publicPart, hash: sha256(header) });
   } catch (error) {
     if (error instanceof FrameError || error instanceof TypeError) return { entry: null, problem: error.message };
     throw error;
@@ -35,6 +61,7 @@ function payloadProblem(entry, publicHash) {
   if (entry.publicPart.length > MAX_PAYLOAD_BYTES) return "the payload is too large";
   if (!equal(sha256(entry.publicPart), publicHash)) return "the payload does not match its header";
   if (!CONF_KINDS.has(entry.kind) && entry.kind !== "MembersAnnounced") return "";
+  if (entry.labels.length) return "a list of members has no labels";
   try {
     entry.fields = unpack(entry.publicPart, { textKeys: true });
     if (!(entry.fields instanceof Map) || [...entry.fields.keys()].some((key) => typeof key !== "string")) {

@@ -7,12 +7,13 @@ import { NEWER } from "./newer.mjs";
 
 /**
  * @typedef {{type: "entry", header: Uint8Array, public: Uint8Array} | {type: "checkpoint", note: Uint8Array} |
- *   {type: "end", count: number | bigint, size: number | bigint}} ExportRecord
+ *   {type: "withheld", leaf: Uint8Array} | {type: "end", count: number | bigint, size: number | bigint}} ExportRecord
  */
 
-const MAGIC = utf8("ballot-export/v1\n");
+const MAGIC = utf8("ballot-export/v2\n");
+const MAGICS = [utf8("ballot-export/v1\n"), MAGIC];
 const MAX_RECORD = (16 << 20) + (64 << 10);
-export const NO_EXPORT = "not a ballot export of version 1";
+export const NO_EXPORT = "not a ballot export";
 const CUT_SHORT = "a record is too long or cut short";
 
 export class ExportError extends Error {}
@@ -63,7 +64,7 @@ export class ExportReader {
 
   /** @param {{type: ExportRecord["type"], count?: number | bigint, size?: number | bigint}} record */
   #note({ type, count, size }) {
-    if (type === "entry") this.#count += 1;
+    if (type === "entry" || type === "withheld") this.#count += 1;
     if (type === "checkpoint") this.#covered = this.#count;
     if (type !== "end") return;
     if (count !== this.#count || size !== this.#covered) throw new ExportError("the end says other numbers");
@@ -80,8 +81,8 @@ export class ExportReader {
 
 /** @param {Uint8Array} line */
 function checkMagic(line) {
-  if (/^ballot-export\/v([2-9]|1\d)/.test(String.fromCharCode(...line))) throw new ExportError(NEWER);
-  if (!equal(line, MAGIC)) throw new ExportError(NO_EXPORT);
+  if (/^ballot-export\/v([3-9]|[12]\d)/.test(String.fromCharCode(...line))) throw new ExportError(NEWER);
+  if (!MAGICS.some((magic) => equal(line, magic))) throw new ExportError(NO_EXPORT);
 }
 
 /** @param {Uint8Array} data @returns {ExportRecord} */
@@ -101,6 +102,7 @@ function readRecord(data) {
     const [type, one, two] = fields;
     if (type === "entry" && fields.length === 3 && isBytes(one) && isBytes(two))
       return { type, header: one, public: two };
+    if (type === "withheld" && fields.length === 2 && isBytes(one)) return { type, leaf: one };
     if (type === "checkpoint" && fields.length === 2 && isBytes(one)) return { type, note: one };
     if (type === "end" && fields.length === 3 && isInt(one) && isInt(two)) return { type, count: one, size: two };
   }

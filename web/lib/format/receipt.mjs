@@ -4,8 +4,9 @@
 import { sha256 } from "../cryptography/sha256.mjs";
 import { concat, equal, fromUtf8, toBigInt, unbase64, utf8 } from "./bytes.mjs";
 import { NoteError, verifyNote } from "./checkpoint.mjs";
-import { readEntry } from "./entry.mjs";
+import { headerFields, leafOf, readEntry } from "./entry.mjs";
 import { FrameError, frameHash, parseFrame } from "./frame.mjs";
+import { labelOf } from "./labels.mjs";
 import { readMembers, voters } from "./members.mjs";
 import { isIncluded, leafHash } from "./merkle.mjs";
 import { UnpackError, unpack } from "./msgpack.mjs";
@@ -71,7 +72,13 @@ function hasFields(payload, wanted) {
 export const noteOf = (data) => parse(data).note;
 
 /** Returns the hash that a receipt's entry has in the tree. Throws as `noteOf`. @param {Uint8Array} data */
-export const leafOf = (data) => leafHash(parse(data).header);
+export const leafHashOf = (data) => leafHash(leafOf(parse(data).header));
+
+/** Tells whether a receipt's entry has this election's label, or none. @param {Uint8Array} data @param {Uint8Array} election */
+export function isLabelledFor(data, election) {
+  const { labels } = headerFields(parse(data).header);
+  return !labels.length || equal(labels, labelOf(election));
+}
 
 /**
  * Throws ReceiptError unless the entry in a verified receipt names this election, in its time. Others are void. For a
@@ -81,13 +88,16 @@ export const leafOf = (data) => leafHash(parse(data).header);
  */
 export function checkRecordedFor(data, { election, eid, opensUs, closesUs, sent = undefined }) {
   const { header, payload } = parse(data);
-  const [, , time, , hash] = parseFrame("entry", header, 7);
+  const { time, publicHash } = headerFields(header);
   /** @param {string} name @param {Uint8Array} value */
   const field = (name, value) => concat([0xa0 + name.length], utf8(name), [0xc4, value.length], value);
   const isRight = sent
     ? payload && hasFields(payload, { election, eid, ...sent })
-    : equal(sha256(concat([0x82], field("election", election), field("eid", eid))), hash);
-  demand(isRight, "the ballot is recorded for another election, or not as it was sent");
+    : equal(sha256(concat([0x82], field("election", election), field("eid", eid))), publicHash);
+  demand(
+    isRight && isLabelledFor(data, election),
+    "the ballot is recorded for another election, or not as it was sent",
+  );
   const isInTime = opensUs <= toBigInt(time) && !(closesUs > 0 && closesUs <= toBigInt(time));
   if (!isInTime) throw new OutOfTime("the ballot is recorded outside the time of the election");
 }
@@ -101,10 +111,10 @@ export async function checkReceipt(data, members, body) {
   try {
     const receipt = parse(data);
     const checkpoint = await verifyNote(receipt.note, members.origin, voters(members));
-    const leaf = leafHash(receipt.header);
+    const leaf = leafHash(leafOf(receipt.header));
     const { size, root } = checkpoint;
     demand(isIncluded(leaf, receipt.index, Number(size), receipt.proof, root), "the proof does not lead to the root");
-    const [index, , , kind, hash, digest] = parseFrame("entry", receipt.header, 7);
+    const { index, kind, publicHash, digest } = headerFields(receipt.header);
     demand(index.length === 8 && toBigInt(index) === BigInt(receipt.index + 1), "another place");
     const { salt, payload } = receipt;
     const isNamed = equal(kind, utf8("NamedBallotCast"));
@@ -113,7 +123,7 @@ export async function checkReceipt(data, members, body) {
       : equal(kind, utf8("BallotCast")) && salt?.length === 32;
     demand(isCast, "not the receipt of a cast");
     const isOfBallot = payload
-      ? equal(sha256(payload), hash) && hasFields(payload, isNamed ? { digest: sha256(body) } : { ballot: body })
+      ? equal(sha256(payload), publicHash) && hasFields(payload, isNamed ? { digest: sha256(body) } : { ballot: body })
       : equal(frameHash("private", salt, concat(body)), digest);
     demand(isOfBallot, "the recorded ballot is not this one");
     return { index: receipt.index + 1, checkpoint };

@@ -1,7 +1,7 @@
 // A trustee: a key that is enrolled before an election opens, and released once the log shows the whole board
 // (docs/guide/trustees.md; docs/protocol/elections.md). What is asked of the log is what `ballot trustee` asks.
 
-import { NoAnswer } from "../../lib/client/nodes.mjs";
+import { eventsFrom } from "../../lib/client/cursor.mjs";
 import { demand } from "../../lib/client/reader.mjs";
 import { sign } from "../../lib/cryptography/keys.mjs";
 import { verifyPss } from "../../lib/cryptography/rsa.mjs";
@@ -72,29 +72,13 @@ export async function wholeBoard(log, shown, key, account) {
  * Throws Untrusted, Refused, NoAnswer.
  * @param {import("../../lib/client/log.mjs").Log} log @param {Board} board
  */
-export async function isAnnulledIn(log, { eid, annullableFrom, checkpoint }) {
+export async function isAnnulledIn(log, { id, eid, annullableFrom }) {
   if (!annullableFrom) return false;
-  await log.follow(await log.reader.checkpoint());
-  const last = await log.entry((await log.checkpoint(checkpoint.size)).size);
-  let before = await log.entry(annullableFrom - 1);
-  for await (const entry of log.reader.entries(annullableFrom)) {
-    demand(equal(entry.prevHash, before.hash), `entry ${entry.index} does not follow the one before`);
-    if (entry.kind === "VoteAnnulled" && names(entry, eid)) return true;
-    if (entry.index === last.index) {
-      demand(equal(entry.hash, last.hash), "the entries shown are not those of the log");
-      return false;
-    }
-    before = entry;
+  const kinds = ["VoteAnnulled"];
+  for await (const { event } of eventsFrom(log, unbase64url(id), annullableFrom, kinds, kinds)) {
+    if (equal(event.eid ?? [], eid)) return true;
   }
-  throw new NoAnswer(`the node has not got to entry ${last.index} yet`);
-}
-
-function names({ publicPart }, eid) {
-  try {
-    return equal(unpack(publicPart, { textKeys: true }).get("eid"), eid);
-  } catch {
-    return false; // A malformed entry is void.
-  }
+  return false;
 }
 
 /** A majority of the nodes must have signed, in these entries, that the board is what each of them recorded. */

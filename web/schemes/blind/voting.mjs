@@ -2,7 +2,6 @@
 // Voting with a blind signature, as pages and programs reach it through scheme/voter.mjs.
 
 import { BALLOT_BITS, makeAhead } from "../../lib/cryptography/keys.mjs";
-import { countedAnswers } from "./counted.mjs";
 import { groupOf } from "./registrars.mjs";
 import { Voter } from "./voter.mjs";
 import { receiptFile, votingFile } from "./wallet.mjs";
@@ -19,6 +18,6 @@ export const VOTING = {
   // The prefix of a credential says which group it is for.
   groupOf: (definition, { prefix }) => groupOf(definition, prefix),
   receiptFile,
-  countedAnswers,
+  countedAnswers: async (...known) => (await import("./counted.mjs")).countedAnswers(...known),
   votingFile,
 };

@@ -2,19 +2,20 @@
 // Whether a ballot is in the input that the trustees signed. This needs only hashes and a few signatures, so a phone can
 // do it. The proofs are left to an audit.
 
+import { eventsFrom } from "../../lib/client/cursor.mjs";
 import { isSigned } from "../../lib/cryptography/signing.mjs";
 import { readDefinition } from "../../lib/definitions/definition.mjs";
-import { equal, hex, unhex } from "../../lib/format/bytes.mjs";
-import { unpack } from "../../lib/format/msgpack.mjs";
+import { equal, hex, unbase64url, unhex } from "../../lib/format/bytes.mjs";
 import { wordAt } from "./group.mjs";
 import { emptyInput, extendInput, nextDigest, partMessage, stepStart } from "./parts.mjs";
 
+const KINDS = ["MixBallotCast", "MixPartSent", "TallyPublished"];
+
 /**
- * The entries need no proof that they are in the log: the trustees' signatures cover all that is used of them.
- * Throws Untrusted, NoAnswer.
- * @param {import("../../lib/client/log.mjs").Log} log @param {import("./voter.mjs").Kept} kept
+ * Tells whether the trustees signed for an input with this ballot. Throws Untrusted, NoAnswer.
+ * @param {import("../../lib/client/log.mjs").Log} log @param {string} id @param {import("./voter.mjs").Kept} kept
  */
-export async function isCounted(log, { eid, definition, body, openedAt }) {
+export async function isCounted(log, id, { eid, definition, body, openedAt }) {
   const { k, mixnet } = readDefinition(definition);
   let [input, isIncluded] = [emptyInput(eid), false];
   /** @type {Set<string>} The hashes that follow from an input with this ballot. */
@@ -22,7 +23,14 @@ export async function isCounted(log, { eid, definition, body, openedAt }) {
   /** @type {Map<number, Uint8Array>} Of each author's latest step, if that follows from such a hash. */
   const digests = new Map();
   const decryptors = new Set();
-  for await (const event of eventsOf(log, eid, openedAt)) {
+  for await (const { kind: entryKind, event } of eventsFrom(
+    log,
+    /** @type {Uint8Array} */ (unbase64url(id)),
+    openedAt,
+    KINDS,
+  )) {
+    if (!equal(event.eid, eid)) continue;
+    if (entryKind === "TallyPublished") break;
     if (event.ballot) {
       input = extendInput(input, { voter: event.voter, weightClass: event.weight_class, ballot: event.ballot });
       isIncluded ||= equal(event.ballot, body);
@@ -45,15 +53,4 @@ export async function isCounted(log, { eid, definition, body, openedAt }) {
     }
   }
   return false;
-}
-
-/** The election's ballots and parts, up to its result. @param {import("../../lib/client/log.mjs").Log} log @param {Uint8Array} eid @param {number} from */
-async function* eventsOf(log, eid, from) {
-  for await (const { kind, publicPart } of log.reader.entries(from)) {
-    if (!["MixBallotCast", "MixPartSent", "TallyPublished"].includes(kind)) continue;
-    const event = Object.fromEntries(unpack(publicPart, { textKeys: true }));
-    if (!equal(event.eid, eid)) continue;
-    if (kind === "TallyPublished") return;
-    yield event;
-  }
 }

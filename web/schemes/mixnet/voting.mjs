@@ -3,7 +3,6 @@
 
 import { SIGNED_IN_VOTING } from "../../lib/client/signed-in-voter.mjs";
 import { ballotFingerprint } from "./ballot.mjs";
-import { isCounted } from "./counted.mjs";
 import { Voter } from "./voter.mjs";
 
 /** @import { SchemeVoting } from "../interface.mjs" */
@@ -12,7 +11,7 @@ import { Voter } from "./voter.mjs";
 export const VOTING = {
   ...SIGNED_IN_VOTING,
   Voter,
-  isCounted,
+  isCounted: async (...known) => (await import("./counted.mjs")).isCounted(...known),
   fingerprintOf: ({ eid, body }) => ballotFingerprint(eid, body),
   loadTests: async () => (await import("./ballot-test.mjs")).TESTS,
 };

@@ -1,12 +1,11 @@
 // @ts-check
 // Voting in a named vote, as pages and programs reach it through scheme/voter.mjs.
 
-import { demand } from "../../lib/client/reader.mjs";
+import { eventsFrom } from "../../lib/client/cursor.mjs";
 import { SIGNED_IN_VOTING, SignedInVoter } from "../../lib/client/signed-in-voter.mjs";
 import { sha256 } from "../../lib/cryptography/sha256.mjs";
 import { readDefinition } from "../../lib/definitions/definition.mjs";
-import { equal } from "../../lib/format/bytes.mjs";
-import { unpack } from "../../lib/format/msgpack.mjs";
+import { equal, unbase64url } from "../../lib/format/bytes.mjs";
 import { answersIn, castMessage, makeBallot } from "./ballot.mjs";
 
 /** @import { SchemeVoting } from "../interface.mjs" */
@@ -25,17 +24,14 @@ export class Voter extends SignedInVoter {
 
 /**
  * The answers of one's own ballot as it was published, or null if it was not. Throws Untrusted, NoAnswer.
- * @param {import("../../lib/client/log.mjs").Log} log @param {string} _id @param {Kept & {recorded: {index: number}}} kept
+ * @param {import("../../lib/client/log.mjs").Log} log @param {string} id @param {Kept & {recorded: {index: number}}} kept
  */
-async function countedAnswers(log, _id, { eid, body, definition, recorded }) {
-  for await (const { kind, index, leaf, publicPart } of log.reader.entries(recorded.index)) {
-    if (kind !== "NamedBallotsPublished") continue;
-    const event = Object.fromEntries(unpack(publicPart, { textKeys: true }));
+async function countedAnswers(log, id, { eid, body, definition, recorded }) {
+  const election = /** @type {Uint8Array} */ (unbase64url(id));
+  for await (const { event } of eventsFrom(log, election, recorded.index, ["NamedBallotsPublished"])) {
     if (!equal(event.eid, eid)) continue;
-    if (event.ballots.some((/** @type {Uint8Array[]} */ [, ballot]) => equal(ballot, body))) {
-      demand(equal(/** @type {any} */ (await log.entry(Number(index))).leaf, leaf), "these ballots are not in the log");
+    if (event.ballots.some((/** @type {Uint8Array[]} */ [, ballot]) => equal(ballot, body)))
       return answersIn(readDefinition(definition).questions, body);
-    }
     if (event.last) break;
   }
   return null;

@@ -4,7 +4,8 @@
 import { sha256 } from "../../cryptography/sha256.mjs";
 import { base64url, equal, hex, toBigInt } from "../../format/bytes.mjs";
 import { NoteError, verifyNote } from "../../format/checkpoint.mjs";
-import { FrameError, parseFrame } from "../../format/frame.mjs";
+import { headerFields, leafOf } from "../../format/entry.mjs";
+import { FrameError } from "../../format/frame.mjs";
 import { isIncluded, leafHash } from "../../format/merkle.mjs";
 import { ensure } from "../book.mjs";
 import { votingNodes } from "./nodes.mjs";
@@ -21,9 +22,9 @@ const ensureProven = (condition, detail) => ensure(condition, "signatures", "For
 
 /** Reads a header's index, and the hash of the entry before it. Throws FrameError. @param {Uint8Array} header */
 function linkOf(header) {
-  const fields = parseFrame("entry", header, 7);
-  if (fields[0].length !== 8) throw new FrameError("a number of another length");
-  return { index: Number(toBigInt(fields[0])), prevHash: fields[6] };
+  const { index, prevHash } = headerFields(header);
+  if (index.length !== 8) throw new FrameError("a number of another length");
+  return { index: Number(toBigInt(index)), prevHash };
 }
 
 /**
@@ -33,7 +34,7 @@ function linkOf(header) {
 async function ensureInCheckpoint(state, header, proof, note) {
   const { size, root } = await verifyNote(note, state.members?.origin, votingNodes(state));
   const { index } = linkOf(header);
-  const isProven = index > 0 && isIncluded(leafHash(header), index - 1, Number(size), proof, root);
+  const isProven = index > 0 && isIncluded(leafHash(leafOf(header)), index - 1, Number(size), proof, root);
   ensureProven(isProven, "an entry is not in its checkpoint");
 }
 

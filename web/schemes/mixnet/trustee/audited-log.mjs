@@ -1,6 +1,6 @@
 // @ts-check
-// The log as a trustee sees it: audited from its first entry on, and followed as it grows. It is read as it
-// arrives, and the ballots and rolls of other elections are forgotten when they are over.
+// The log as a trustee sees it: an election's extract, audited from its first entry on, and followed as it grows. It is
+// read as it arrives, and the ballots and rolls of other elections are forgotten when they are over.
 
 import { BATCH_BYTES, inBatches } from "../../../lib/audit/batches.mjs";
 import { ChainCheck } from "../../../lib/audit/chain.mjs";
@@ -54,8 +54,14 @@ class TrusteeState extends AuditState {
 export class AuditedLog {
   #account;
   #log;
-  #chain;
+  #id;
+  #work;
   #batchBytes;
+  #chain;
+  /** Names the elections that the entries so far could show. It is empty for the whole log. */
+  #extract = "";
+  /** The most entries that were ever read. A new extract must not take any back. */
+  #mostEntries = 0;
   /** @type {Promise<unknown>} */
   #reading = Promise.resolve();
   /** @type {Set<(fraction: number) => void>} Whoever waits behind an earlier read hears how far that is. */
@@ -68,9 +74,16 @@ export class AuditedLog {
     this.#batchBytes = batchBytes;
     this.#account = account;
     this.#log = log;
-    this.state = new TrusteeState(hex(unbase64url(id)));
-    this.state.workFor = () => work;
-    this.#chain = new ChainCheck(this.state, hex(log.genesis));
+    this.#id = id;
+    this.#work = work;
+    [this.state, this.#chain] = this.#newAudit();
+  }
+
+  /** @returns {[TrusteeState, ChainCheck]} */
+  #newAudit() {
+    const state = new TrusteeState(hex(unbase64url(this.#id)));
+    state.workFor = () => this.#work;
+    return [state, new ChainCheck(state, hex(this.#log.genesis))];
   }
 
   /** Reads what is new. Throws Untrusted, UpdateNeeded, Refused, NoAnswer. @param {(fraction: number) => void} [onProgress] */
@@ -81,28 +94,41 @@ export class AuditedLog {
     return this.#reading;
   }
 
+  /** @returns {Promise<void>} */
   async #read() {
     const { state } = this;
     const before = state.tree.size;
     demand(!state.fault, state.fault);
-    for await (const { batch, last } of this.#download(before)) {
+    for await (const { batch, last, extract } of this.#download(before)) {
+      if (before && extract !== this.#extract) {
+        // The election's family has grown, so entries that were withheld may be needed now.
+        this.#mostEntries = Math.max(this.#mostEntries, before);
+        [this.state, this.#chain] = this.#newAudit();
+        break;
+      }
+      this.#extract = extract;
       await this.#audit(batch);
       const fraction = Math.min(1, (state.tree.size - before) / Math.max(1, last - before));
       for (const onProgress of this.#waiting) onProgress(fraction);
       if (state.fault) break;
     }
+    if (state !== this.state) return this.#read();
     demand(!state.fault, state.fault);
     demand(this.#chain.covered === state.tree.size, "the end of the log is not signed");
     if (this.#unproven) await this.#log.follow(this.#unproven);
     this.#unproven = null;
+    if (state.tree.size < this.#mostEntries) throw new NoAnswer(`the node has not got to entry ${this.#mostEntries}`);
     if (state.tooNew.length) throw new UpdateNeeded(state.tooNew[0].detail);
   }
 
   /** @param {ExportRecord[]} batch */
   async #audit(batch) {
     const { state } = this;
-    const entries = batch.filter((record) => record.type === "entry");
-    state.reading = new Map(entries.map((entry, offset) => [state.tree.size + offset + 1, entry.public]));
+    const entries = batch.filter((record) => record.type === "entry" || record.type === "withheld");
+    const first = state.tree.size + 1;
+    state.reading = new Map(
+      entries.flatMap((entry, offset) => (entry.type === "entry" ? [[first + offset, entry.public]] : [])),
+    );
     await readRecords(batch, state, this.#chain).catch((error) => {
       state.fault = error.message; // An entry was only half applied, so nothing can follow it.
       throw error;
@@ -127,15 +153,16 @@ export class AuditedLog {
       return waiting.finally(() => clearTimeout(timer));
     };
     try {
-      const path = `/api/ledger/export?from=${before + 1}`;
+      const path = `/api/ledger/export?election=${this.#id}&from=${before + 1}`;
       const response = await watched(this.#account.ask("GET", path, undefined, {}, { signal: stalled.signal }));
       const last = Number(response.headers.get("Ledger-Index"));
+      const extract = response.headers.get("Ledger-Extract") ?? "";
       const body = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader();
       const pieces = async function* () {
         for (let read = await watched(body.read()); !read.done; read = await watched(body.read())) yield read.value;
       };
       for await (const { records, isBroken } of inBatches(pieces(), before, this.#batchBytes)) {
-        if (!isBroken) yield { batch: records, last };
+        if (!isBroken) yield { batch: records, last, extract };
       }
     } catch (/** @type {any} */ error) {
       const isCutOff = error instanceof ExportError || error instanceof TypeError || error.name === "AbortError";
