@@ -45,8 +45,7 @@ def told(report: dict[str, Any]) -> dict[str, Any]:
     same = {
         name: report[name] for name in ("passed", "entries", "checkpoints", "genesis", "root", "levels", "meetings")
     }
-    same["forks"] = report.get("forks")
-    same["skipped_kinds"] = report.get("skipped_kinds")
+    same |= {name: report.get(name) for name in ("forks", "skipped_kinds", "withheld", "unproven")}
     first = report["first"] and (report["first"]["index"], report["first"]["level"])
     elections = [election_of(election) for election in report["elections"]]
     return same | {"findings": findings, "first": first, "recoveries": recoveries, "elections": elections}

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from urllib.parse import parse_qs, urlsplit
 
-from ballot.replay.export.records import MAGIC, EndRecord, EntryRecord, Record, pack
+from ballot.replay.export.records import MAGIC, EndRecord, EntryRecord, Record, WithheldRecord, pack
 
 
 def as_bytes(export: Iterable[Record] | bytes) -> bytes:
@@ -17,20 +17,22 @@ def as_bytes(export: Iterable[Record] | bytes) -> bytes:
 
 class Exporting:
     """`records` is what the node has, its end included; `cuts` after how many bytes the next answers break off, none
-    after the last of them. `asked` is what was asked for, as `from`. `digest` is what it says of its tables.
+    after the last of them. `asked` is what was asked for, as `from`. `digest` is what it says of its tables, and
+    `extract` how it names its extract.
     """
 
     def __init__(self, records: Sequence[Record], cuts: Sequence[int] = ()) -> None:
         self.records, self.cuts = list(records), list(cuts)
         self.asked: list[int] = []
         self.digest: tuple[int, str] = (0, "")
+        self.extract = ""
 
     def answer(self, first: int) -> bytes | None:
         """None: this node is not as far."""
         self.asked.append(first)
         count, tail = 0, bytearray(MAGIC if first == 1 else b"")
         for record in self.records:
-            count += isinstance(record, EntryRecord)
+            count += isinstance(record, EntryRecord | WithheldRecord)
             if count >= first or isinstance(record, EndRecord):
                 tail += pack(record)
         return bytes(tail) if first <= count + 1 else None
@@ -56,6 +58,7 @@ def serving(exporting: Exporting, media: str = "application/octet-stream") -> It
             self.send_response(200)
             self.send_header("Content-Type", media)
             self.send_header("Content-Length", str(len(body)))
+            self.send_header("Ledger-Extract", exporting.extract)
             self.end_headers()
             self.wfile.write(body[: exporting.cuts.pop(0)] if exporting.cuts else body)
 

@@ -5,17 +5,15 @@ from unittest.mock import AsyncMock
 
 from ballot.client.trust import UpdateNeeded
 from ballot.schemes.mixnet.client.reader import ElectionReader
+from tests.world.cluster import MemoryCluster, MemoryLine
 
 
 async def follow(log, election, followed):
     """Reads the log as the commands of a mix-net's trustees and voters do. Returns the error, and the warnings."""
-
-    async def after(entry, at_least):
-        for later in log.entries[entry.index :]:
-            yield later
-
-    proven = SimpleNamespace(entry=AsyncMock(return_value=log.entries[0]), after=after)
-    reader = ElectionReader(SimpleNamespace(index=0), proven, election)
+    cluster = MemoryCluster()
+    for entry in log.entries[1:]:
+        cluster.take(entry)
+    reader = ElectionReader(SimpleNamespace(index=0), MemoryLine(cluster).log(), election)
     reader._related = AsyncMock(return_value=set(followed))
     try:
         await reader.catch_up()

@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping, Sequence
 from hashlib import sha256
 from typing import Any
-from urllib.parse import parse_qs, urlsplit
+from urllib.parse import parse_qsl, urlsplit
 
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
@@ -56,12 +56,15 @@ def make_definition(first: Entry, /, **changes: Any) -> bytes:
 class MemoryCluster(Log):
     """`lists` are the members, each with the entry that put them in force; `definition` is what voters are shown.
 
-    Of the members in force `cosigners` sign, those listed last; None: just a majority.
+    Of the members in force `cosigners` sign, those listed last; None: just a majority. The nodes show only the
+    leaves of the `withheld` entries, and name their `extract`.
     """
 
     def __init__(self) -> None:
         super().__init__()
         self.cosigners: int | None = None
+        self.withheld: set[int] = set()
+        self.extract = ""
         self.lists = [(1, members())]
         self.genesis = self.append("Genesis", self.members.to_fields())
         self.definition = make_definition(self.genesis)
@@ -187,7 +190,7 @@ class MemoryLine(Connections):
 
     def _answer(self, method: str, path: str, body: bytes) -> tuple[int, Any]:
         split = urlsplit(path)
-        query = {name: int(values[0]) for name, values in parse_qs(split.query).items()}
+        query = {name: int(value) for name, value in parse_qsl(split.query) if name not in ("election", "eid")}
         cluster = self.cluster
         if path in ("/api/auth/code", "/api/auth/login", "/api/auth/register"):
             return 202, {"challenge": "c"}
@@ -225,8 +228,13 @@ def _ledger(cluster: MemoryCluster, what: str, query: Mapping[str, int]) -> Any:
 
 
 def _shown(cluster: MemoryCluster, shown: Sequence[Entry]) -> dict[str, Any]:
-    entries = [{"index": e.index, "header": b64(e.header), "public": b64(e.public)} for e in shown]
-    return {"entries": entries, "last": len(cluster.entries)}
+    entries = [
+        {"index": entry.index, "leaf": b64(entry.leaf)}
+        if entry.index in cluster.withheld
+        else {"index": entry.index, "header": b64(entry.header), "public": b64(entry.public)}
+        for entry in shown
+    ]
+    return {"entries": entries, "last": len(cluster.entries), "extract": cluster.extract}
 
 
 def _election(cluster: MemoryCluster) -> dict[str, Any]:

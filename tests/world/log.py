@@ -12,6 +12,8 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any
 
+import msgspec
+
 from ballot.ledger.decision import Decision, Known, NewEvent, Refusal
 from ballot.ledger.format import rsa
 from ballot.ledger.format.checkpoint import Checkpoint, assemble, cosign, rsa_line
@@ -23,6 +25,7 @@ from ballot.ledger.format.receipt import Receipt, encode
 from ballot.replay.export.records import CheckpointRecord, EndRecord, EntryRecord, Record
 from ballot.voting import commands as c
 from ballot.voting.decide import decide, reads
+from ballot.voting.extracts import labelled
 from ballot.voting.fold import fold
 from ballot.voting.state import Key, MemoryTables, Place, Scope, TableRow
 from ballot.voting.tables import TABLES
@@ -147,7 +150,9 @@ class OnlyWhatWasRead:
 
 
 class Log:
-    """Entries with these drafts. Later ones get `term`, and are `late_us` later than usual.
+    """Entries with these drafts. Later ones get `term`, are `late_us` later than usual, and may be labelled.
+
+    `wrong_labels` has other labels for some entries, by their indexes.
 
     >>> log = Log(founded())
     >>> log.append("UserRegistered", {"user": bytes(16)}).index
@@ -159,6 +164,8 @@ class Log:
         self.entries: list[Entry] = []
         self.tree = Tree()
         self.term, self.late_us = 1, 0
+        self.is_labelled = False
+        self.wrong_labels: dict[int, bytes] = {}
         self._state, self._folded = State(), 0
         self.extend(drafts)
 
@@ -180,6 +187,8 @@ class Log:
         # That of a draft is shown at the opening: it stays, whatever an attack puts in front.
         salt = salt_of(0 if kind == "ElectionDrafted" else index)
         event = NewEvent(kind, encode_map(dict(public)), private)
+        if self.is_labelled:
+            event = msgspec.structs.replace(event, labels=self.wrong_labels.get(index, labelled(event).labels))
         term, time_us = (self.term if index > 1 else 0), START_US + index * STEP_US + self.late_us
         self.drafts.append(Draft(kind, dict(public), private))
         return self.take(follow(self.entries[-1] if self.entries else None, event, term, time_us, salt))

@@ -56,8 +56,9 @@ async def test_members_vote_and_audit_and_strangers_see_nothing(
     await club.organiser_account.api.ask("DELETE", f"{roll}/{line['id']}")
 
     shown = [f"/api/elections/{b64(election)}{part}" for part in ("", "/results", "/turnout", "/board", "/ballots")]
-    shown += [f"/api/ledger/{part}" for part in ("entries", "entries?from=1&to=9", "entry?index=9", "export")]
-    shown += ["/api/ledger/events", "/api/ledger/events/9"]
+    index = (await club.organiser.election(election))["opened_at"]
+    shown += [f"/api/ledger/{part}" for part in ("entries", "entries?from=1&to=9", f"entry?index={index}", "export")]
+    shown += ["/api/ledger/events", f"/api/ledger/events/{index}"]
     for path in [*shown, f"/api/ledger/entries?from={voter.account.api.index}&to={voter.account.api.index}"]:
         told = [await club.ask("GET", path, who) for who in (None, stranger, removed, voter.account)]
         assert [one.status for one in told] == [401, 403, 403, 200], path
@@ -72,7 +73,7 @@ async def test_members_vote_and_audit_and_strangers_see_nothing(
     url, file = club.cluster.nodes[0].url, str(tmp_path / "club.ballots")
     refused = await replay(club, monkeypatch, "export", url, file)
     assert refused.exit_code == 3 and "--email" in refused.output
-    for words in (("export", url, file), ("audit", url, "--workers", "1"), ("log", url), ("show", url, "9")):
+    for words in (("export", url, file), ("audit", url, "--workers", "1"), ("log", url), ("show", url, str(index))):
         done = await replay(club, monkeypatch, *words, "--email", voter.account.email)
         assert done.exit_code == 0, done.output
 
@@ -180,7 +181,7 @@ async def test_a_deleted_draft_makes_nobody_a_member_but_an_ended_meeting_does(c
     await held.end()
     await dropped.end()
     await club.organiser.cancel(coded.id)
-    assert await refusals() == ["", *["MembersOnly"] * 4]
+    assert await refusals() == ["", *["NotAReader"] * 4]
 
 
 async def test_a_moved_deadline_is_proven_without_a_login_so_that_a_late_receipt_holds(club: Town) -> None:

@@ -23,6 +23,8 @@ pytestmark = pytest.mark.cluster
 SECRET = "Strike-at-dawn"  # noqa: S105
 """It is part of every text of a generated club."""
 SPELLINGS = [SECRET, SECRET.encode().hex(), *(b64(SECRET[skip:][:12].encode()) for skip in range(3))]
+LEFT_OUT = [(), ("election",), ("election", "from", "to")]
+"""Each route is also asked without these parameters, which narrow an answer."""
 SIGN_IN = {"way", "fingerprint"}
 DATES = {"opens_at", "closes_at", "count_waits", "counts_at", "count_waits_for", "date_changes"}
 FOR_OUTSIDERS = {
@@ -100,12 +102,12 @@ async def generated_club(club: Town, rng: random.Random, former) -> list[bytes]:
     return [*elections, chair.meeting, vote, unb64(society.id)]
 
 
-def address_of(path, operation, shown) -> str:
+def address_of(path, operation, shown, left_out=()) -> str:
     """Fills in the parameters of a route, as far as possible with this election's values."""
     values = {"election": shown["id"], "eid": shown["eid"], "name": b64(bytes(32)), "digest": b64(bytes(32))}
     values |= dict.fromkeys(("index", "from", "to"), shown["opened_at"])
     names = [own["name"] for own in operation["parameters"] if own.get("in") == "query"]
-    query = urlencode({name: values[name] for name in names if values.get(name)})
+    query = urlencode({name: values[name] for name in names if values.get(name) and name not in left_out})
     return re.sub(r"\{(\w+)\}", lambda found: str(values.get(found[1]) or shown["id"]), path) + f"?{query}"
 
 
@@ -128,11 +130,9 @@ async def test_no_route_gives_outsiders_a_text_or_a_result(club: Town) -> None:
             # A role is checked before the election is read, so one election is enough there.
             tried = elections[:1] if operation["x-who"] in ("organiser", "admin") else elections
             outsiders = [None, stranger, neighbour, former]
-            if path.startswith("/api/ledger/"):  # The members of every list read the whole log.
-                outsiders = [None, stranger]
-            elif path.startswith("/api/auth") and operation["x-who"] == "user" and method != "get":
+            if path.startswith("/api/auth") and operation["x-who"] == "user" and method != "get":
                 outsiders = [None, await club.account()]  # It may end the login.
-            for address in {address_of(path, operation, shown) for shown in tried}:
+            for address in {address_of(path, operation, shown, left_out) for shown in tried for left_out in LEFT_OUT}:
                 for outsider in outsiders:
                     told = await asyncio.wait_for(club.ask(method.upper(), address, outsider, body), PATIENCE_S)
                     assert told.status != 500 and not has_text(told), (method, address, told.body)

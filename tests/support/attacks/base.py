@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from ballot.ledger.format import rsa
-from ballot.ledger.format.frame import parse_frame
+from ballot.ledger.format.entry import header_fields
 from ballot.replay.export.records import EntryRecord, Record, read_export
 from ballot.schemes.blind.voting.ballot import cast_frame, parse_ballot
 from ballot.schemes.blind.voting.opener import seeds_of
@@ -244,4 +244,4 @@ def recast(log: ElectionLog, **changes: bytes) -> bytes:
 def kind_at(export: bytes, index: int) -> str:
     """The kind of entry `index` of an export."""
     headers = [record.header for record in read_export(io.BytesIO(export)) if isinstance(record, EntryRecord)]
-    return parse_frame("entry", headers[index - 1], 7)[3].decode()
+    return header_fields(headers[index - 1]).kind.decode()
