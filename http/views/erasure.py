@@ -7,7 +7,6 @@ from typing import Annotated
 import msgspec
 
 from ...ledger.clock import system_time_us
-from ...projections.accounts import people
 from ...projections.db.rows import Connection
 from ...projections.elections import queries, readers
 from ...projections.elections.related import related_to
@@ -16,7 +15,6 @@ from ...projections.erasure.erasing import needed_by
 from ...projections.erasure.erasure_plans import (
     Effect,
     PersonalData,
-    members_of,
     person_with,
     plan_for_person,
     public_mentions,
@@ -83,7 +81,6 @@ class VotersErasurePreview(msgspec.Struct, frozen=True):
     erased_at: datetime | None
     refusal: Annotated[str | None, doc("The problem with which this user's request would be refused now.")]
     possible_from: Annotated[datetime | None, doc("When the records and the count no longer hold it back.")]
-    losing_access: Annotated[list[str], doc("On a server for members, the addresses that will no longer be members.")]
     mail_waits: Annotated[bool, doc("The mail about a cancellation has not left yet. An erasure would stop it.")]
     offered_with_deletion: Annotated[
         bool, doc("It is a draft with a list. Once it is deleted, this user can erase that list, and no other with it.")
@@ -195,13 +192,11 @@ async def voters_erasure_preview(services: Services, user: bytes, election: byte
             if row.seat_of(user):
                 draft = await stored_draft(connection, services.private, row)
                 elections.append(RelatedElection(B64(other), draft.title))
-        is_for_members = services.settings.members_only
         return VotersErasurePreview(
             elections=elections,
             erased_at=to_time(await roll_erased_us(connection, election)),
             refusal=refused.refusal if refused else None,
             possible_from=to_time(related.erasable_from_us),
-            losing_access=await _losing_access(services, connection, related) if is_for_members and not refused else [],
             mail_waits=await _mail_waits(connection, election),
             offered_with_deletion=_is_own_draft(related, election, user) and await has_list(connection, election),
         )
@@ -226,10 +221,3 @@ async def deleted_drafts(services: Services, user: bytes) -> DeletedDrafts:
             draft = await stored_draft(connection, services.private, await known_election(connection, election))
             drafts.append(RelatedElection(B64(election), draft.title))
     return DeletedDrafts(drafts)
-
-
-async def _losing_access(services: Services, connection: Connection, related: Related) -> list[str]:
-    rolls = [row.election for row in related.elections if row.meeting in (b"", row.election)]
-    members = [member for election in rolls for member in await members_of(connection, services.private, election)]
-    addresses = {member.mailbox or member.tag: member.address for member in members if member.address}
-    return sorted(addresses[tag] for tag in await people.members_only_by(connection, list(addresses), related.ids))

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from ..db.private import PrivateReader, address_in
-from ..db.rows import BytesArray, Connection, column, first
+from ..db.rows import Connection, column, first
 from ..elections.committee import ROLES, SEATED, roles_of
 from ..elections.queries import NOT_DELETED, account_by_user
 
@@ -49,14 +49,6 @@ _MAILBOXES_ROLLS = f"""from roll_tags as listed where mailbox = asked.tag
     and (select weight from roll where election = listed.election and voter = listed.voter) is not null
     and not address_is_outdated(election, voter, tag)
     and (select {NOT_DELETED} from elections where election = listed.election)"""
-_MEMBERS_ONLY_BY = f"""
-select tag from unnest(%(tags)b::bytea[]) as asked (tag)
-left join lateral (select user_id as account from accounts where tag = asked.tag offset 0) as known on true
-where (select true {_MAILBOXES_ROLLS} and election <> all(%(elections)b::bytea[]) limit 1) is null
-  and (select true {_MAILBOXES_ROLLS} limit 1)
-  and (account is null or cardinality({roles_of("account")}) = 0)
-  and tag not in (select tag from trustee_tags join invited_trustees using (election, user_id)
-                  join elections using (election) where invited_at is not null and {NOT_DELETED})"""
 
 _HAS_OFFICE = f"""
 select {_HAS_ROLE}
@@ -106,11 +98,6 @@ async def person(connection: Connection, user: bytes) -> Person:
 async def is_member(connection: Connection, tag: bytes) -> bool:
     """Whether the address with this tag has a role, is on a roll, or is a trustee. Deleted drafts do not count."""
     return bool((await column(connection, _IS_MEMBER, {"tag": tag}))[0])
-
-
-async def members_only_by(connection: Connection, tags: list[bytes], elections: list[bytes]) -> list[bytes]:
-    """Those of the addresses that are members by the rolls of these elections, and by nothing else."""
-    return await column(connection, _MEMBERS_ONLY_BY, {"tags": BytesArray(tags), "elections": BytesArray(elections)})
 
 
 async def has_office(connection: Connection, tag: bytes) -> bool:

@@ -33,7 +33,7 @@ def test_the_server_decides_who_downloads_the_log_and_the_audience_who_opens_the
     """)
     assert public["pages"] == for_members["pages"] == "Only voters and officials can open its pages."
     assert public["log"].startswith("Anybody on the internet can download")
-    assert for_members["log"][0].endswith("members, even ")
+    assert for_members["log"] == ""
 
 
 def test_taps_that_waited_for_the_network_are_not_sent_in_the_order_of_the_names():

@@ -105,7 +105,6 @@ async def test_voters_are_erased_with_all_rounds_once_nothing_needs_them(server,
     await vote.assert_refused("NotOwner", deputy)
     other = await server.draft(vote.voters[:1])
     stays, leaves = (voter.account for voter in vote.voters)
-    assert (await vote.ask("GET", "/erasure"))["losing_access"] == [leaves.email]
     results = await server.organiser.results(vote.id)
 
     for _ in range(2):

@@ -1,5 +1,5 @@
 // @ts-check
-// The row "Readers" of a summary or the review: who can open the vote's pages, and who can download the log.
+// The row "Readers" of a summary or the review: who can read the vote.
 
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
@@ -18,7 +18,9 @@ export function readersRow(readers, contests) {
   const label = t("readers");
   const isWithoutVote = election.id !== NEW && needsNoVote(election) && !lacksCandidates(election);
   if (isWithoutVote && !isPublished(election)) return { label, text: t("results.committee_only") };
-  const candidates = contests.some((contest) => kindOf(contest) === "people") ? t("readers.candidates") : "";
+  const isPublic = isPublished(election) || !readers.isLogForMembers;
+  const hasCandidates = contests.some((contest) => kindOf(contest) === "people");
+  const candidates = isPublic && hasCandidates ? t("readers.candidates") : "";
   const text = html`${readers.pagesSentence()} ${readers.logSentence()} ${candidates}`;
   return { label, text, control: readers.link() };
 }

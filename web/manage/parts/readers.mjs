@@ -4,7 +4,7 @@
 import { api, isForMembers } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
-import { parts, t } from "../../ui/i18n.mjs";
+import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { radioButtons } from "./choices.mjs";
 import { Dialog } from "./dialog.mjs";
@@ -15,7 +15,6 @@ import { isDeleted } from "./next.mjs";
  * @typedef {"signed-in" | "everyone" | "listed"} Audience
  */
 
-const FORMER_MEMBERS = "/help/guide/erasing#former-members";
 const UNPUBLISHED = "signed-in";
 const PUBLIC_AUDIENCES = ["everyone", "listed"];
 
@@ -54,12 +53,9 @@ export class Readers {
     return t(`readers.${election.audience}${awaitsOpening(election) ? ".draft" : ""}`);
   }
 
-  /** Says who can download the log, which depends only on the server. */
+  /** Warns that anybody can download the log, if the server is public. */
   logSentence() {
-    const contact = this.desk.draft.contact ? ".contact" : "";
-    if (!this.isLogForMembers) return t(`readers.anybody${contact}`);
-    const link = html`<a href=${FORMER_MEMBERS} target="_blank" hreflang="en" title=${t("readers.former.end")}>${t("readers.former.link")}</a>`;
-    return parts(`readers.members${contact}`, { link });
+    return this.isLogForMembers ? "" : t(`readers.anybody${this.desk.draft.contact ? ".contact" : ""}`);
   }
 
   /**
