@@ -13,6 +13,7 @@ from tempfile import TemporaryDirectory
 
 import click
 
+from ballot.replay.export.records import MAGICS
 from bench import goals
 from bench.audit.__main__ import made_export
 from bench.report import Row, progress, show
@@ -52,6 +53,8 @@ def main(commit: str, pairs: int, ballots: int, clients: int, entries: int, as_j
                 rows.append(compare("casts", now, before, pairs))
         if entries:
             made_export(export := Path(folder, "export"), entries, WORKERS)
+            with export.open("r+b") as file:
+                file.write(MAGICS[0])  # It has no labels, so the earlier commit can read it too.
             rows.append(compare("audit", partial(_audit, ours, export), partial(_audit, theirs, export), pairs))
     show({f"this checkout's time, as a multiple of that of {commit}": rows}, as_json)
     if check:

@@ -1,4 +1,4 @@
-"""Backups, purges and the pages that read the whole log, after few and many elections: `python -m bench.history`."""
+"""Backups, purges and the pages that read an extract, after few and many elections: `python -m bench.history`."""
 
 import asyncio
 import os
@@ -22,6 +22,7 @@ from ballot.voting.tables import TABLES
 from bench.processes import cpu_s
 from bench.report import Row, numbers, show
 from tests.support import node as javascript
+from tests.support.extracts import download_extract
 from tests.support.town import Town, running_town
 
 AT_ONCE = 8
@@ -75,7 +76,8 @@ def upkeep_costs(node: ClusterNode) -> Row:
 
 def reading_costs(town: Town, election: bytes) -> Row:
     export = town.cluster.folder / "log.ballots"
-    figures: Row = {"download, MB": export.write_bytes(town.run(town.export())) / MB}
+    extract = town.run(download_extract(town, town.organiser_account, b64(election)))
+    figures: Row = {"whole log, MB": len(town.run(town.export())) / MB, "extract, MB": export.write_bytes(extract) / MB}
     for page in ("check", "trustee"):
         [read] = javascript.run("bench/history/read.mjs", page, export, town.cluster.genesis.hash.hex(), b64(election))
         figures |= {"entries": read["entries"], f"{page}, s": read["cpu_s"], f"{page}, MB held": read["held_mb"]}
@@ -90,7 +92,7 @@ def reading_costs(town: Town, election: bytes) -> Row:
 def main(elections: list[int], voters: int, attachment: int, as_json: bool) -> None:
     """Hold elections with blind signatures on one node, and print what their history costs in size and processor time.
 
-    The pages' code runs in Node.js, and follows the newest election.
+    The pages' code runs in Node.js, and reads the newest election's extract.
     """
     rows: list[Row] = []
     with contextmanager(running_town)(nodes=1, BALLOT_PURGE_S=str(NEVER_S)) as town:

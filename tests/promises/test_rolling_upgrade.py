@@ -12,7 +12,9 @@ import psycopg
 import pytest
 
 from ballot.ledger.cluster_version import OLDEST
+from ballot.ledger.format.entry import parse_header
 from ballot.ledger.format.newer import VERSION
+from ballot.projections.jobs.duty import IDLE_S
 from ballot.voting import commands as c
 from ballot.voting.versions import Since
 from tests.promises.upgrading import earlier_cluster, earlier_users, finish_open_election, record_something
@@ -47,6 +49,13 @@ async def upgrade(cluster, node, users):
     await asyncio.gather(asyncio.to_thread(node.upgrade), users("elect", node, *others))
     await asyncio.to_thread(cluster.wait_ready)
     assert (await status(node)).version == VERSION
+
+
+def labelled_kinds(node):
+    """Returns the kinds of the node's entries that have labels, or begin them."""
+    with psycopg.connect(node.settings.dsn) as connection:
+        headers = [parse_header(header) for [header] in connection.execute("select header from ledger_entry")]
+    return {header.kind for header in headers if header.labels or header.kind == "LabelsBegan"}
 
 
 async def lead_with(cluster, wanted):
@@ -84,7 +93,10 @@ def test_nodes_of_the_last_release_and_of_today_work_together(cluster, users):
         await users("nominate", third)
 
         await upgrade(cluster, third, users)
+        await asyncio.sleep(2 * IDLE_S)
+        assert labelled_kinds(third) == set(), "a page of the last release may still be open"
         await finish_open_election(cluster, cluster.nodes)
+        await until(lambda: "LabelsBegan" in labelled_kinds(third))
         await users("agree", *cluster.nodes)
         await check_scrubs_clean(cluster.nodes)
 

@@ -7,8 +7,10 @@ import pytest
 from ballot.ledger.format.base64url import unb64
 from tests.promises.archives import FORMATS_WITH_CASES, archive_name
 from tests.promises.cases import stored_cases
-from tests.promises.stored_audiences import AUDIENCES, SERVERS, answers_to_readers
+from tests.promises.stored_audiences import AUDIENCES, CHAIR, SERVERS, answers_to_readers
+from tests.support.auditing import audited
 from tests.support.drafting import winners
+from tests.support.extracts import download_extract
 
 pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
@@ -37,3 +39,23 @@ async def test_each_audience_is_closed_until_it_is_published_again_and_its_elect
         vote = cases[f"{audience} meeting vote"]
         await cases.committee.ask("POST", f"/meetings/{vote.meeting}/end", {})
         assert winners(await vote.results()) == [["Bo"]]
+
+
+@pytest.mark.parametrize("server", ["members"])
+async def test_earlier_elections_are_withheld_too_and_later_ones_are_proven_complete(cases):
+    town, admin = cases.town, await cases.account("admin")
+    await town.cluster.grant(admin.email, "admin")
+    await admin.sign_in()
+    reader, earlier = await cases.account("holder"), cases["default open"]
+    foreign = unb64(cases["default counted"].id)
+    await earlier.count({"Ada": 5, "Bo": 2})
+    await admin.api.ask("POST", "/api/ledger/labels")
+    later = await cases.committee.opened(contests=[CHAIR])
+    await later.count({"Ada": 5, "Bo": 2})
+
+    verdicts = []
+    for account, vote in ((reader, earlier), (admin, earlier), (reader, later)):
+        export = await download_extract(town, account, vote.id)
+        report = audited(export, election=unb64(vote.id))
+        verdicts.append((report.findings, report.passed, foreign in export))
+    assert verdicts == [([], False, False), ([], True, True), ([], True, False)]

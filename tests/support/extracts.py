@@ -1,4 +1,4 @@
-"""Made-up logs with labels, and extracts of them."""
+"""Made-up logs with labels, and extracts of them and of a town's log."""
 
 from hashlib import sha256
 
@@ -14,6 +14,7 @@ from ballot.schemes.blind.voting.trustee import release_message
 from ballot.voting.extracts import Extract, labelled, labels_for
 from ballot.voting.labels import label_of
 from ballot.voting.readable import named_election
+from tests.support.waiting import until
 from tests.world.keys import trustee_key
 from tests.world.log import ORIGIN, STEP_US, Draft, Log, sign
 
@@ -99,3 +100,17 @@ def withholding(records, *indexes):
 def beside_another(log, draft=FOREIGN_DRAFT):
     """Returns the records of a log in which somebody else drafts an election at the end."""
     return Log([*log.drafts, draft]).records()
+
+
+async def download_extract(town, account, election=""):
+    """Downloads what this account gets, once it has all that is committed."""
+    await town.all_applied()
+    index = town.organiser_account.api.index
+
+    async def is_covered():
+        return (await town.ask("GET", "/api/ledger/export/size", town.organiser_account)).json["entries"] >= index
+
+    await until(is_covered)
+    answer = await town.ask("GET", "/api/ledger/export" + (f"?election={election}" if election else ""), account)
+    assert answer.status == 200, answer.body
+    return answer.body

@@ -193,7 +193,7 @@ def beside_the_vote(vote: Vote) -> list[c.Command]:
 
 
 def in_committee(life: Life) -> list[c.Command]:
-    """A further organiser keeps the records, publishes the election, and hands it over to herself as an admin."""
+    """A further organiser keeps the records, publishes the election, hands it over to herself, and begins labels."""
     election, deputy = life.election, life.user("deputy")
     return [
         *(life.register("organiser"), life.register("deputy"), life.draft()),
@@ -203,6 +203,7 @@ def in_committee(life: Life) -> list[c.Command]:
         *(c.GrantRole(life.command("deputy", role), deputy, role, b"") for role in ("admin", "organiser")),
         c.HandOver(life.command("hand over"), election, deputy, deputy),
         c.AskErasure(life.command("ask"), life.organiser, VOTING_US + YEAR_US),
+        c.BeginLabels(),
     ]
 
 

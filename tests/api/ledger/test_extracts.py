@@ -17,10 +17,12 @@ from tests.support.auditing import audited
 from tests.support.both_audits import told
 from tests.support.coded import Coded, in_days, signed_in
 from tests.support.drafting import Committee, contest
+from tests.support.extracts import download_extract
 from tests.support.in_process import InProcessCluster
 from tests.support.ledgers import scrubbed_town
 from tests.support.mix_town import count_mixnet, open_mixnet
-from tests.support.waiting import PATIENCE_S, until
+from tests.support.restoring import back_up_town, restore_town
+from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.cluster
 
@@ -43,23 +45,9 @@ def committee(server):
     return server.run(Committee.of(server))
 
 
-async def export(server, account, election=""):
-    """Downloads what this account gets, once it has all that is committed."""
-    await server.all_applied()
-    index = server.organiser_account.api.index
-
-    async def is_covered():
-        return (await server.ask("GET", "/api/ledger/export/size", server.organiser_account)).json["entries"] >= index
-
-    await until(is_covered)
-    answer = await server.ask("GET", "/api/ledger/export" + (f"?election={election}" if election else ""), account)
-    assert answer.status == 200, answer.body
-    return answer.body
-
-
 async def audited_elections(server, account, election=""):
     """Audits the account's extract in both languages, and returns its elections by their ids."""
-    data = await export(server, account, election)
+    data = await download_extract(server, account, election)
     report = await asyncio.to_thread(audited, data)
     assert report.passed, report.findings
     with node.running_verifier() as verify:
@@ -102,10 +90,10 @@ async def test_the_readers_of_interleaved_elections_each_audit_their_own_as_an_a
         assert {name: vote.outcomes for name, vote in extract.items()} == {
             name: whole[name].outcomes for name in family
         }
-        data = await export(server, account, election)
+        data = await download_extract(server, account, election)
         assert not [name for name in whole.keys() - family if unb64(name) in data]
 
-    entries = list(entries_of(read_export(io.BytesIO(await export(server, admin)))))
+    entries = list(entries_of(read_export(io.BytesIO(await download_extract(server, admin)))))
     assert [entry for entry in entries if bool(entry.labels) == (entry.kind in SHARED_KINDS)] == []
 
 
@@ -122,7 +110,7 @@ async def test_a_round_whose_opening_was_taken_back_raises_no_false_alarm(server
 async def test_a_download_continues_at_any_entry_and_tells_when_the_family_has_grown(server, committee):
     meeting, reader = await committee.meeting(), committee.voters[0]
     await committee.opened(contests=[CHAIR])
-    data = await export(server, reader, meeting)
+    data = await download_extract(server, reader, meeting)
     entries = [record for record in read_export(io.BytesIO(data)) if isinstance(record, EntryRecord | WithheldRecord)]
     path = f"/api/ledger/export?election={meeting}"
     name = (await server.ask("GET", path, reader)).headers["Ledger-Extract"]
@@ -140,7 +128,7 @@ async def test_a_download_continues_at_any_entry_and_tells_when_the_family_has_g
 async def test_pages_and_lists_withhold_the_same_entries_as_the_export(server, committee, admin):
     vote, other = await committee.opened(contests=[CHAIR]), await (await Committee.of(server)).opened(contests=[CHAIR])
     reader, first = committee.voters[0], (await vote.get())["opened_at"]
-    records = read_export(io.BytesIO(await export(server, reader)))
+    records = read_export(io.BytesIO(await download_extract(server, reader)))
     records = [record for record in records if isinstance(record, EntryRecord | WithheldRecord)]
     shown = [index for index, record in enumerate(records, 1) if isinstance(record, EntryRecord) and index >= first]
 
@@ -219,3 +207,18 @@ def test_a_script_audits_and_follows_its_own_elections(server, tmp_path):
             openings = member.events(kinds=["ElectionOpened"], follow=False)
             assert [event.fields["election"] for event in openings] == [election.id]
             assert "TallyPublished" in [event.kind for event in member.events(election=election, follow=False)]
+
+
+async def test_an_erasure_and_a_restore_raise_no_false_alarm(server, committee):
+    leaver = await server.account(password=True)
+    vote = await committee.draft(contests=[CHAIR])
+    await server.organiser.upload_roll(unb64(vote.id), [leaver.email])
+    await vote.open()
+    await vote.count({"Ada": 5, "Bo": 2})
+    leaver.api.index = server.organiser_account.api.index
+    assert await leaver.erase() is None
+    backup = await back_up_town(server)
+    await committee.opened(contests=[CHAIR])
+    await restore_town(server, backup)
+    later = await committee.opened(contests=[CHAIR])
+    assert (await audited_elections(server, committee.voters[0])).keys() == {vote.id, later.id}

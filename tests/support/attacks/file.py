@@ -8,6 +8,7 @@ from ballot.replay.export.records import MAGIC, CheckpointRecord, EndRecord, Ent
 from ballot.schemes.blind.voting.signatures import BlindSigner, blind, finalize
 from tests.support.attacks.base import Attack, Make, amended, flipped, inserted
 from tests.support.exporting import as_bytes
+from tests.support.extracts import with_labels, withholding
 from tests.world.election import ElectionLog
 from tests.world.keys import key, modulus
 from tests.world.log import ORIGIN, Draft, Log, members, node_record, seal_drafts, sign
@@ -213,6 +214,9 @@ FILE: dict[str, Attack] = {
     "an entry is doubled": Attack("ChainBroken", altered(doubled), 11),
     "two entries change places": Attack("ChainBroken", altered(exchanged), 9),
     "an entry of another ledger is put in": Attack("ChainBroken", spliced, 10),
+    "an entry is withheld": Attack(
+        "EntryWithheld", lambda log: withholding(with_labels(log.records()), PLACE + 1), PLACE + 1
+    ),
     "a payload is altered": Attack(
         "MalformedEntry", entry(lambda one: EntryRecord(one.header, flipped(one.public))), 10
     ),
@@ -229,7 +233,7 @@ FILE: dict[str, Attack] = {
     "the closing record is another": Attack("EndDiffers", lambda log: [*log.records()[:-1], EndRecord(1000, 1000)], 30),
     "a record follows the end": Attack("MalformedExport", lambda log: [*log.records(), log.records()[0]], 31),
     "the file is cut within a record": Attack("MalformedExport", lambda log: as_bytes(log.records())[:5000], 9),
-    "the file calls itself another format": file(lambda data: data.replace(MAGIC, b"ballot-export/v2\n", 1)),
+    "the file calls itself another format": file(lambda data: data.replace(MAGIC, b"ballot-export/v0\n", 1)),
     "a record is longer than any may be": file(lambda data: MAGIC + b"\xff" + data[len(MAGIC) + 1 :]),
     "a record is of an unknown type": file(lambda data: data.replace(b"\xa5entry", b"\xa5ensry", 1)),
     "the last checkpoint is rolled back": Attack(
