@@ -17,7 +17,9 @@ GROUPS = {
         board publishing release counting count count_gate TallyAttested
         lost_keys giving_up ending annulment rulings remarks ElectionConcluded
     """,
-    "meetings": "meetings agenda adjournment sittings roll_call guests exclusions retraction tellers unopposed",
+    "meetings": """
+        meetings agenda adjournment sittings roll_call guests exclusions retraction tellers unopposed projector_link
+    """,
     "mail": "mail reminders nomination_mail",
     "records": "audience retention erasing erasing_voters NominationsErased VotersKept ArchiveChanged",
     "servers": "nodes labelling forks accounts api_keys second_step TrusteeKeyOffered IdentityKeyEnrolled BrandingSet",

@@ -741,6 +741,12 @@ class FamilyAudience(TableRow, frozen=True):
     audience: str = "signed-in"
 
 
+@table("projector_links")
+class ProjectorLink(TableRow, frozen=True):
+    election: bytes  # The meeting.
+    generation: int = 0  # The entry that revoked the link before it.
+
+
 @table("remarks")
 class WrittenRemarks(TableRow, frozen=True):
     election: bytes

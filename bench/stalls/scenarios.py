@@ -225,7 +225,7 @@ class Club:
         await self._create("callMeeting", scheme="open")
         await act.each("setQuorum setDetails addItem appointTeller markGuest unmarkGuest")
         self.values["item"] = (await act("meeting"))["agenda"]["items"][0]["id"]
-        await act("dismissTeller")
+        await act.each("dismissTeller revokeProjectorLink")
         await act.each("amendItem orderAgenda notePrintedAgenda dropItem")
         self.values["item"] = (await act("addVote"))["id"]
         for operation in ("exclude", "liftExclusion"):

@@ -7,7 +7,7 @@ state, so a phone that was away misses nothing.
 import asyncio
 import logging
 from collections.abc import AsyncIterator, Container, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import datetime
 from secrets import SystemRandom
 from time import monotonic, time, time_ns
@@ -60,6 +60,7 @@ from .own_events import MemberStates, OwnEvent, OwnListener
 log = logging.getLogger("ballot.events")
 
 BEAT_S, RETRY_MS = 10, 1000
+SNAPSHOT_S = 1.0
 NUMBERS, CROWD = ("turnout", "presence"), 50
 """To tell more listeners than these each second would take the time that their votes need."""
 
@@ -252,6 +253,7 @@ class Watch:
         self._opening: OpeningEvent | None = None
         self._debated: MeetingRow | None = None  # As it was when the debate was read.
         self.has_begun = False
+        self.next_place = ""  # That of the sitting that was called last.
         self.listeners, self.is_over = 0, False
 
     async def run(self, stopping: asyncio.Event) -> None:
@@ -294,6 +296,7 @@ class Watch:
                 agenda = await agenda_at(connection, self._services.private, meeting.written_at)
                 titles = [(item.id, item.title) for item in agenda.items]
                 self._items = _checksum([agenda.place, *agenda.places, titles])
+                self.next_place = agenda.place_of(meeting.sittings[-1].number)
         settings = _checksum([draft.attachments or [], draft.proxies or 0])
         states["agenda"] = AgendaEvent(meeting.agenda_at, self._items, settings)
         if meeting.vote and (self._opening is None or self._opening.id != meeting.vote):
@@ -343,6 +346,23 @@ class Watch:
             del self._wakers[waker]
             if own:
                 own.close()
+
+    async def snapshots(self) -> AsyncIterator[States]:
+        """Yields all states after each change and at least every `SNAPSHOT_S`, for as long as a stream lasts."""
+        ends = monotonic() + SystemRandom().uniform(LASTS_S / 2, LASTS_S)
+        beat, now = self._states["time"], _now()
+        while not self.is_over and monotonic() < ends:
+            changed = self._changed
+            if beat is not self._states["time"]:
+                beat, now = self._states["time"], _now()
+            yield {**self._states, "time": now}
+            with suppress(TimeoutError):
+                async with asyncio.timeout(SNAPSHOT_S):
+                    await changed.wait()
+
+    def event_of(self, name: str, state: msgspec.Struct) -> SSEvent:
+        """Encodes a state as an event of this meeting's streams."""
+        return _event(name, state, self._services.position.index)
 
     async def _stream(self, waker: asyncio.Event, own: OwnListener | None) -> AsyncIterator[SSEvent]:
         """Streams end at different times, so that a hall does not connect again all at once."""

@@ -10,6 +10,7 @@ from ...projections.accounts import api_keys, people
 from ...projections.accounts.api_keys import ApiKeyRow
 from ...projections.elections import queries, trustee_links
 from ...projections.elections.committee import COMMITTEE
+from ...projections.meetings import projector_links
 from ...voting.commands import Command
 from ...voting.leader.key_scope import RollCommand
 from ..plumbing.describe import ELECTION, MEETING, NOMINATIONS, Operation
@@ -36,6 +37,7 @@ class Access:
         """The user whose access token or API key the request has. Empty if none is sent or needed. Raises Refused."""
         who, req.context.bearer, req.context.roles, req.context.api_key = operation.who, None, [], ""
         req.context.sent_bearer = None  # It stays when `bearer` is dropped, because it may read a related election.
+        req.context.projector_secret = ""
         current_key.set(None)
         current_roles.set(())
         for name in LINKABLE if who == "nobody" else ():
@@ -45,13 +47,13 @@ class Access:
             return b""
         if who in ("reader", "guest") and req.get_header("Authorization") is None:
             return b""
+        if operation.by_projector_link and (token := _token_of(req)).startswith(projector_links.PREFIX):
+            req.context.projector_secret = token
+            return b""
         return (await self._read_token(req)).user
 
     async def _read_token(self, req: Request) -> Bearer:
-        scheme, _, token = (req.get_header("Authorization") or "").partition(" ")
-        if scheme.lower() != "bearer" or not token:
-            raise Refused("NotAuthenticated", "send an access token: Authorization: Bearer ...")
-        if (token := token.strip()).startswith(PREFIX):
+        if (token := _token_of(req)).startswith(PREFIX):
             req.context.api_key = token
             bearer = Bearer((await self._valid_key(req)).user_id)
         else:
@@ -71,6 +73,9 @@ class Access:
         """Refuses whoever may not, or no longer, do this. A stream asks again: see `stream_access.py`."""
         operation: Operation = req.context.operation
         req.context.admitted_at = self._services.position.index
+        if req.context.projector_secret and election:
+            await self._check_projector(req.context.projector_secret, election)
+            return
         if req.context.api_key:
             current_key.set(await self._valid_key(req))
         if req.context.bearer is not None and req.context.bearer.by_trustee_link:
@@ -128,6 +133,15 @@ class Access:
         if not await self._peek(trustee_links.is_in_force, bearer.user, bearer.login, election):
             raise Refused("InvalidToken", "this link has ended, or is for another election: sign in again")
 
+    async def _check_projector(self, secret: str, meeting: bytes) -> None:
+        """Raises Refused(LinkEnded) unless this is the secret of the meeting's projector link."""
+        vault = self._services.deps.vault
+        if await self._peek(projector_links.is_in_force, vault, meeting, secret):
+            return
+        await self._services.position.ask_majority()  # The link may be newer than this node's tables.
+        if not await self._peek(projector_links.is_in_force, vault, meeting, secret):
+            raise Refused("LinkEnded", "this link has ended, or is incomplete: ask the chair for the current one")
+
     async def _check_powers(self, req: Request, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
         person = await self._peek(people.person, bearer.user)
         if person.erased:
@@ -164,6 +178,14 @@ class Access:
         if seat == "observer" and operation.method != "get":
             raise Refused("NotOrganiser", "an observer changes nothing")
         return seat is not None
+
+
+def _token_of(req: Request) -> str:
+    """Returns the request's bearer token. Raises Refused(NotAuthenticated)."""
+    scheme, _, token = (req.get_header("Authorization") or "").partition(" ")
+    if scheme.lower() != "bearer" or not token:
+        raise Refused("NotAuthenticated", "send an access token: Authorization: Bearer ...")
+    return token.strip()
 
 
 def erased() -> Refused:

@@ -53,6 +53,12 @@ def is_visible(seen: queries.UserElection) -> bool:
     return bool(row.eid or seen.seat or seen.trustee or (row.is_meeting and seen.on_roll))
 
 
+async def takes_part(connection: Connection, meeting: bytes, user: bytes) -> bool:
+    """Tells whether this login is among a meeting's members, trustees and committee."""
+    seen = await queries.seen(connection, meeting, user)
+    return seen is not None and is_visible(for_login(seen, user))
+
+
 async def known_election(connection: Connection, election: bytes) -> queries.ElectionRow:
     """The election, whoever asks. Raises Refused(UnknownElection)."""
     row = await queries.election(connection, election)

@@ -70,6 +70,7 @@ _ENDING_ACCESS = [
     "ElectionHandedOver",
     "ElectionPassedOn",
     "AudienceChanged",
+    "ProjectorLinkRevoked",
 ]
 # Of the erasures only those of a person count: the others follow every secret vote.
 _NEWEST_LOSS = """

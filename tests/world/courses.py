@@ -122,6 +122,7 @@ def everything() -> list[c.Command]:
             vote.call(*vote.voters),
             vote.call_and_open(),
             *(vote.register("teller"), vote.appoint_teller()),
+            c.RevokeProjectorLink(vote.meeting.command("projector"), vote.meeting.election, vote.organiser),
             *(vote.tick(vote.voters[0], slips=True), vote.tick(vote.voters[0], undo=True)),
             vote.close(),
             c.AnnulVote(vote.election, vote.organiser, vote.meeting.election, "The sum was wrong.", reinstate=True),

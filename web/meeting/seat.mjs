@@ -83,7 +83,7 @@ export class Seat extends Work {
     seat.log.reader = seat.reader;
     seat.#take(meeting, readAt);
     if (meeting.list.proxies) await seat.readProxies();
-    seat.#unfollow = follow(meeting.id, seat.#hear.bind(seat), seat.#link.bind(seat), true);
+    seat.#unfollow = follow(meeting.id, seat.#hear.bind(seat), seat.#link.bind(seat), "events?seldom=1&own=1");
     return seat;
   }
 

@@ -16,10 +16,10 @@ export const pauseMs = (failures) => Math.random() * WAITS_MS[Math.min(failures,
  * @param {string} meeting
  * @param {(name: string, fields: any) => void} onEvent
  * @param {(isLive: boolean, refusal?: Refused) => void} [onLink] Not live: it has failed twice. A refusal ends it.
- * @param {boolean} [isMember] The numbers of a large hall can wait, and the event `own` comes too.
+ * @param {string} [route] The stream's name, with its query.
  */
-export function follow(meeting, onEvent, onLink = () => {}, isMember = false) {
-  const path = `/api/meetings/${meeting}/events${isMember ? "?seldom=1&own=1" : ""}`;
+export function follow(meeting, onEvent, onLink = () => {}, route = "events") {
+  const path = `/api/meetings/${meeting}/${route}`;
   const [told, ended] = [new Map(), new AbortController()];
   let [stream, heardAt, failures, isLive, hurry] = [new AbortController(), 0, 0, false, () => {}];
 

@@ -22,6 +22,7 @@ import { Follower } from "./follower.mjs";
 import { Members } from "./members.mjs";
 import { Notes } from "./notes.mjs";
 import { Obstacles } from "./obstacles.mjs";
+import { Projector } from "./projector.mjs";
 import { presenceView, roomSees } from "./room-side.mjs";
 import { runningOrder } from "./running-order.mjs";
 import { Tellers } from "./tellers.mjs";
@@ -56,6 +57,7 @@ export class Screen extends Component {
   floor = new Floor(this.steps);
   notes = new Notes(this.desk);
   tellers = new Tellers(this.desk);
+  projector = new Projector(this.desk);
   addresses = new Dialog(this.desk, "addresses");
   classes = new WeightClasses(this.desk);
 
@@ -196,7 +198,7 @@ export class Screen extends Component {
       ${this.obstacles.view()} ${this.classes.secrecyLine()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
       <div class="actions">${this.controls.button(t("chair.begin"), this.steps.post("begin"), "main")}
         ${this.tellers.dialog.button(this.tellers.label)}</div>
-      <section class="card addresses">${this.#addresses()} ${this.#projector("")}</section> ${this.tellers.view()}
+      <section class="card addresses">${this.#addresses()} ${this.projector.view()}</section> ${this.tellers.view()}
     `;
   }
 
@@ -216,7 +218,7 @@ export class Screen extends Component {
       <section class="room-side" aria-label=${t("chair.who")}>
         <h2>${t("chair.who")}</h2>${presenceView(desk.meeting)} ${this.#editor ? nothing : this.focus.adjournment.remedies()}
         <div class="room-people" tabindex="0" role="group" aria-label=${t("chair.show.all")}>${this.members.view()}</div>
-        ${roomSees(business, Boolean(this.#vote?.show_of_hands))} ${this.#projector("button")}
+        ${roomSees(business, Boolean(this.#vote?.show_of_hands))} ${this.projector.view()}
       </section>
     </div>`;
   }
@@ -252,11 +254,6 @@ export class Screen extends Component {
       line("chair.address", "/meeting/"),
       trustees.length ? line("chair.address.trustees", "/trustee/") : nothing,
     ];
-  }
-
-  /** @param {string} look Its class. */
-  #projector(look) {
-    return html`<a class=${look} href="/meeting/screen/#${this.desk.election.id}" target="_blank">${t("chair.projector")}</a>`;
   }
 
   /** Only while the file is not open on this page. */

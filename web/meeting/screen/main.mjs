@@ -1,20 +1,22 @@
 // The projector's page: /meeting/screen/#ID. It reads the meeting's stream, which has no draft, no name and no partial count.
 
 import { memory } from "../../lib/client/account.mjs";
-import { api, explain, isOutsider, isStranger, shortForm } from "../../ui/api.mjs";
+import { api, explain, isOutsider, isStranger } from "../../ui/api.mjs";
 import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { follow, oneAtATime } from "../../ui/live.mjs";
+import { follow } from "../../ui/live.mjs";
 import { joinOtherTabs } from "../../ui/other-tabs.mjs";
 import { html, nothing, openPage } from "../../ui/page.mjs";
 import { SignIn } from "../../ui/signin.mjs";
 import { strangerText } from "../state.mjs";
 import { fit } from "./fit.mjs";
+import { takeLink } from "./link.mjs";
 import { wallAnnouncements, wallView } from "./wall.mjs";
 
 const HEADER_MS = 3000;
 
-const id = location.hash.slice(1);
+const { id, secret } = takeLink();
+if (secret) api.accessToken = async () => secret; // It takes the place of any login in this tab.
 /** @type {import("./wall.mjs").Wall} */
 const wall = { id, known: {}, isLive: true, aheadMs: 0 };
 /** @type {SignIn | null} */
@@ -38,13 +40,18 @@ stayAwake();
 listen();
 
 function listen() {
-  follow(id || "-", hear, (isLive, refusal) => {
-    wall.isLive = isLive;
-    if (isOutsider(refusal)) askWho();
-    if (isStranger(refusal)) problem = strangerText();
-    else problem = refusal && !isOutsider(refusal) ? explain(refusal).text : "";
-    show();
-  });
+  follow(id || "-", hear, noteConnection, "screen");
+}
+
+function noteConnection(isLive, refusal) {
+  wall.isLive = isLive;
+  if (refusal?.refusal === "LinkEnded") {
+    wall.known = {};
+    problem = t("meeting.screen.ended");
+  } else if (isStranger(refusal)) problem = strangerText();
+  else problem = refusal && !isOutsider(refusal) ? explain(refusal).text : "";
+  if (isOutsider(refusal)) askWho();
+  show();
 }
 
 /** Takes the login of a console in the same browser, and otherwise asks for one. */
@@ -68,17 +75,8 @@ function hear(name, fields) {
   if (name === "meeting" && !wall.known.meeting) page.speak(fields.language).then(show, show);
   if (name === "time") wall.aheadMs = Date.parse(fields.now) - Date.now();
   wall.known[name] = fields;
-  if (["meeting", "agenda"].includes(name) && wall.known.meeting?.resumes_at) readPlace().catch(() => {});
   show();
 }
-
-/** Only a login that takes part in the meeting is told where it continues. Throws Refused, NoAnswer. */
-const readPlace = oneAtATime(async () => {
-  wall.place = "";
-  const { sittings } = await shortForm(`/api/meetings/${id}`, "votes=titles");
-  wall.place = sittings?.at(-1)?.place ?? "";
-  show();
-});
 
 /** The login could vote or organise, so it is not left on the hall's computer: it ends with this page. */
 function signedIn() {

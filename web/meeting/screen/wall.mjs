@@ -1,7 +1,7 @@
 // What a hall sees on the wall: how to join and who is present, the motion while it is open, and then the verdict.
 
-import { readDefinition } from "../../lib/definitions/definition.mjs";
-import { unbase64url } from "../../lib/format/bytes.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
+import { readQuestion } from "../../lib/definitions/definition.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { branding, logo } from "../../ui/branding.mjs";
 import { asWritten } from "../../ui/components.mjs";
@@ -14,8 +14,8 @@ import { progressOf, stateNotice, votedIn } from "../state.mjs";
 import { verdictView } from "../verdict.mjs";
 
 /**
- * @typedef {{id: string, known: Record<string, any>, isLive: boolean, aheadMs: number, place?: string}} Wall
- * `aheadMs`: the nodes' clock. `place`: that of the next sitting.
+ * @typedef {{id: string, known: Record<string, any>, isLive: boolean, aheadMs: number}} Wall
+ * `aheadMs`: the nodes' clock.
  */
 
 /** A closing time further away is only the one that every vote with codes has. */
@@ -30,7 +30,7 @@ export function wallView(wall) {
     <div class="wall ${hasVote || debate ? "" : "lobby"}">
       <h1>${logo()}<span>${branding.name ? html`<span class="organisation">${asWritten(branding.name)}</span> ` : nothing}<bdi>${meeting.title}</bdi></span></h1>
       <div id="stage" tabindex="0" role="region" aria-label=${t("meeting.title")}>
-        ${stateNotice(meeting, wall.place)} ${hasVote ? [backgroundView(vote), stage(wall)] : nothing} ${debate ? debateView(debate) : nothing}
+        ${stateNotice(meeting, meeting.place)} ${hasVote ? [backgroundView(vote), stage(wall)] : nothing} ${debate ? debateView(debate) : nothing}
         ${hasVote || debate || meeting.resumes_at || meeting.state === "ended" ? nothing : html`<p class="invited">${t("meeting.once")}</p>`}
       </div>
       <div class="door">${meeting.state === "ended" ? nothing : joining(wall)} ${presence && !meeting.adjourned_at ? quorum(presence) : nothing}</div>
@@ -40,7 +40,7 @@ export function wallView(wall) {
 
 /** @param {Wall} wall */
 export function wallAnnouncements({ known: { vote, opening, debate, turnout } }) {
-  const questions = vote && vote.id === opening?.id ? definitionOf(opening.definition).questions : undefined;
+  const questions = vote && vote.id === opening?.id ? questionsOf(opening) : undefined;
   return [debateAnnouncement(debate), voteAnnouncement(vote, questions, turnout)];
 }
 
@@ -53,7 +53,12 @@ function remembering(work) {
   };
 }
 
-const definitionOf = remembering((data) => readDefinition(unbase64url(data)));
+const questionsOf = remembering((opening) =>
+  opening.questions.map((question) => ({
+    ...readQuestion(question),
+    oneOffice: opening.one_office && !traitsOf(question.method).isMotion,
+  })),
+);
 const square = remembering((url) => qrCode(url, url));
 
 /** @param {Wall} wall */
@@ -74,7 +79,8 @@ function quorum(presence) {
 
 /** @param {Wall} wall */
 function stage({ known: { vote, opening } }) {
-  const { meeting, title, description, questions, scheme } = definitionOf(opening.definition);
+  const { title, description, scheme, excluded: count } = opening;
+  const questions = questionsOf(opening);
   if (vote.status === "tallied") return verdictView(questions, vote);
   const isTitled = isTitledByQuestion(title, questions);
   const asked = (question, number) => {
@@ -83,7 +89,6 @@ function stage({ known: { vote, opening } }) {
     const withdrawn = html`<p class="withdrawn"><strong>${t("vote.withdrawn", { names: names.join(", ") })}</strong></p>`;
     return [askedView(question), names.length ? withdrawn : nothing];
   };
-  const count = meeting.excluded?.length;
   return html`${isNamed({ scheme }) ? html`<p><strong>${t("vote.named")}</strong></p>` : nothing}
     ${isTitled ? nothing : html`<p class="soft"><bdi>${title}</bdi></p>`}
     ${description ? html`<p class="lines" dir="auto">${description}</p>` : nothing} ${questions.map(asked)}
