@@ -36,6 +36,7 @@ INTERNAL = {
         "one-time-code",
         "order",
         "personal-link",
+        "projector-link",
         "proxy-accepted",
         "repeat",
         "second-round",

@@ -42,7 +42,7 @@ class ScreenOpening(msgspec.Struct, frozen=True):
     id: B64
     title: str
     description: str
-    scheme: str
+    scheme: Annotated[str, doc("The name of its ballot scheme.")]
     questions: Annotated[list[dict[str, Any]], doc("As in the definition, without `about`.")]
     one_office: Annotated[bool, doc("Nobody can win two of its offices.")]
     excluded: Annotated[int, doc("How many members may not take part in it.")]

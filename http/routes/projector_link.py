@@ -1,16 +1,16 @@
 """/api/meetings/{id}/projector-link: the link that shows a meeting's screen on the hall's computer."""
 
+import secrets
 from typing import Annotated
 
 import msgspec
-from falcon.asgi import Request
 
 from ...projections.meetings.projector_links import link_secret
 from ...voting.election.projector_link import RevokeProjectorLink
 from ..plumbing.describe import MEETING, route
-from ..plumbing.parse import Nothing, doc
+from ..plumbing.parse import doc
 from ..plumbing.problems import Refused
-from ..services import Routes, derive_id
+from ..services import Routes
 from ..signin.permissions import own_meeting
 
 
@@ -28,26 +28,20 @@ class ProjectorLinks(Routes):
         It stays the same until it is revoked. Observers do not get it.
         """
         await self._require_organiser(user, election)
-        return await self._current_link(election)
+        secret = await self._services.ask(link_secret, self._services.deps.vault, election)
+        if secret is None:
+            raise Refused("UnknownMeeting", "this meeting was deleted")
+        return ProjectorLinkView(secret)
 
-    @route(f"POST {MEETING}/projector-link/revoke", "organiser", appends=True, by_api_key=False)
-    async def revoke_projector_link(
-        self, req: Request, user: bytes, election: bytes, body: Nothing
-    ) -> ProjectorLinkView:
-        """Revoke the projector's link, and get the next one.
+    @route(f"DELETE {MEETING}/projector-link", "organiser", "UpgradeNeeded", by_api_key=False)
+    async def revoke_projector_link(self, user: bytes, election: bytes) -> None:
+        """Revoke the projector's link.
 
-        Screens that use the old link stop at once.
+        Screens that use it stop at once, and a new link takes its place.
         """
         await self._require_organiser(user, election)
-        await self._services.record(RevokeProjectorLink(derive_id(req, user, "projector-link"), election, user))
-        return await self._current_link(election)
+        await self._services.record(RevokeProjectorLink(secrets.token_bytes(16), election, user))
 
     async def _require_organiser(self, user: bytes, meeting: bytes) -> None:
         if (await self._services.ask(own_meeting, meeting, user)).seat_of(user) == "observer":
             raise Refused("NotOrganiser", "only the meeting's organisers have the projector's link")
-
-    async def _current_link(self, meeting: bytes) -> ProjectorLinkView:
-        secret = await self._services.ask(link_secret, self._services.deps.vault, meeting)
-        if secret is None:
-            raise Refused("UnknownMeeting", "this meeting was deleted")
-        return ProjectorLinkView(secret)

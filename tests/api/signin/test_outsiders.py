@@ -4,13 +4,13 @@ import asyncio
 import random
 import re
 from collections.abc import Iterator
-from urllib.parse import urlencode
 
 import msgspec
 import pytest
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
+from tests.support.api.route_addresses import address_of
 from tests.support.in_process import InProcessCluster
 from tests.support.ledgers import scrubbed_town
 from tests.support.mix_town import count_mixnet, open_mixnet
@@ -100,15 +100,6 @@ async def generated_club(club: Town, rng: random.Random, former) -> list[bytes]:
     await organiser.upload_roll(unb64(society.id), [former.email])
     await take_off(unb64(society.id))
     return [*elections, chair.meeting, vote, unb64(society.id)]
-
-
-def address_of(path, operation, shown, left_out=()) -> str:
-    """Fills in the parameters of a route, as far as possible with this election's values."""
-    values = {"election": shown["id"], "eid": shown["eid"], "name": b64(bytes(32)), "digest": b64(bytes(32))}
-    values |= dict.fromkeys(("index", "from", "to"), shown["opened_at"])
-    names = [own["name"] for own in operation["parameters"] if own.get("in") == "query"]
-    query = urlencode({name: values[name] for name in names if values.get(name) and name not in left_out})
-    return re.sub(r"\{(\w+)\}", lambda found: str(values.get(found[1]) or shown["id"]), path) + f"?{query}"
 
 
 def has_text(told) -> bool:

@@ -8,12 +8,13 @@ from types import SimpleNamespace
 import pytest
 
 from ballot.ledger.format.base64url import b64, unb64
-from tests.api.signin.test_outsiders import address_of
 from tests.support.api.accounts import organiser
+from tests.support.api.route_addresses import address_of
 from tests.support.api.streams import stream
 from tests.support.coded import in_days
 from tests.support.in_process import InProcessCluster
 from tests.support.ledgers import scrubbed_town
+from tests.support.restoring import restart_town
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.cluster
@@ -25,7 +26,7 @@ ELECTION = {
     "options": ["Ada", "Bo"],
     "max_choices": 1,
     "about": [{"text": "I keep bees."}, {}],
-    "rules": {"ties": "open"},
+    "rules": {"ties": "decide"},
 }
 
 
@@ -46,7 +47,7 @@ async def link_of(town, meeting):
 
 
 async def revoke(town, meeting):
-    await town.organiser_account.api.ask("POST", f"/api/meetings/{b64(meeting)}/projector-link/revoke", {})
+    await town.organiser_account.api.ask("DELETE", f"/api/meetings/{b64(meeting)}/projector-link")
 
 
 def screen(town, meeting, account):
@@ -142,6 +143,16 @@ async def test_revoking_ends_an_open_stream_and_the_link(town):
         assert await refusal_of(town, meeting, ended) == "LinkEnded"
 
 
+async def test_the_link_and_its_revocation_survive_a_restart(town):
+    meeting = (await town.organiser.call_meeting("General meeting")).meeting
+    old = await link_of(town, meeting)
+    await revoke(town, meeting)
+    new = await link_of(town, meeting)
+    await restart_town(town)
+    assert await refusal_of(town, meeting, old) == "LinkEnded"
+    assert "meeting" in await shown(town, meeting, new)
+
+
 async def test_the_link_ends_with_a_deleted_meeting(town):
     chair = await town.organiser.call_meeting("General meeting")
     link = await link_of(town, chair.meeting)
@@ -160,12 +171,12 @@ async def test_only_the_organisers_get_or_revoke_the_link(town):
 
     async def statuses(account, election=meeting):
         path = f"/api/meetings/{b64(election)}/projector-link"
-        answers = await town.ask("GET", path, account), await town.ask("POST", f"{path}/revoke", account, {})
+        answers = await town.ask("GET", path, account), await town.ask("DELETE", path, account)
         return [answer.status for answer in answers]
 
     for account in (member, observer, other_organiser, await town.admin()):
         assert await statuses(account) == [403, 403]
-    assert await statuses(deputy) == [200, 200]
+    assert await statuses(deputy) == [200, 204]
     assert await statuses(other_organiser, draft) == [404, 404]
 
 

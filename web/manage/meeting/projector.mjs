@@ -1,5 +1,5 @@
 // @ts-check
-// "Open the projector": the link that shows the meeting's screen on any device, and its revocation.
+// A dialog with the link that shows the meeting's screen on any device, and its revocation.
 
 import { api } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
@@ -15,43 +15,37 @@ export class Projector extends Component {
   #secret = "";
   #isRenewed = false;
 
-  /** Draws the button with its dialog. An observer gets no secret, and opens the screen with her own login. */
   view() {
-    const label = t("chair.projector");
-    if (this.desk.isObserver) return html`<a class="button" href=${this.#screen} target="_blank">${label}</a>`;
-    return html`${button(label, { id: "open-projector", onClick: () => this.#open() })}
-      ${this.#dialog.view(t("chair.projector.title"), () => this.#content())}`;
+    return this.#dialog.view(t("chair.projector.title"), () => this.#content());
   }
 
-  get #screen() {
-    return new URL(`/meeting/screen/#${this.desk.election.id}`, document.baseURI).href;
+  /** Reads the link anew, because another organiser may have revoked it. Throws Refused, NoAnswer. */
+  async open() {
+    await this.#readLink();
+    this.#isRenewed = false;
+    this.#dialog.open();
   }
 
   get #path() {
-    return `${this.desk.meetingPath}/projector-link`;
+    return /** @type {const} */ (`${this.desk.meetingPath}/projector-link`);
   }
 
-  /** Reads the link anew each time, because another organiser may have revoked it. */
-  #open() {
-    return this.desk.try(async () => {
-      this.#take(await api.get(this.#path), false);
-      this.#dialog.open();
-    });
-  }
-
-  #revoke() {
-    return this.desk.try(async () => this.#take(await api.post(`${this.#path}/revoke`, {}), true));
-  }
-
-  /** @param {import("#api").Schemas["ProjectorLinkView"]} link @param {boolean} isRenewed */
-  #take({ secret }, isRenewed) {
-    this.#secret = secret;
-    this.#isRenewed = isRenewed;
+  async #readLink() {
+    this.#secret = (await api.get(this.#path)).secret;
     this.#sharing = new Sharing(this.desk); // Its "Copied." was about the earlier link.
   }
 
+  #revoke() {
+    return this.desk.try(async () => {
+      this.#isRenewed = false;
+      await api.delete(this.#path);
+      await this.#readLink();
+      this.#isRenewed = true;
+    });
+  }
+
   #content() {
-    const link = `${this.#screen}/${this.#secret}`;
+    const link = new URL(`/meeting/screen/#${this.desk.election.id}/${this.#secret}`, document.baseURI).href;
     return html`<p>${t("chair.projector.about")}</p>
       <p><a class="button main" href=${link} target="_blank">${t("chair.projector.here")}</a></p>
       <p class="addresses">${t("chair.projector.elsewhere")}<br />

@@ -21,6 +21,7 @@ import { WithoutVote } from "../result/without-vote.mjs";
 import { saveRoll } from "../roll/roll-file.mjs";
 import { Notes } from "./notes.mjs";
 import { saveAttendance } from "./present.mjs";
+import { Projector } from "./projector.mjs";
 import { reuseButton, reuseItem } from "./reuse-button.mjs";
 import { held, heldList } from "./votes.mjs";
 
@@ -65,6 +66,7 @@ export class Screen extends Component {
   /** @type {Record | null} */
   #record = null;
   #readers = new Readers(this.desk);
+  #projector = new Projector(this.desk);
   notes = new Notes(this.desk);
   minutes = new Minutes(this.desk, this.notes);
   withoutVote = new WithoutVote(this.desk, () => this.minutes.refreshSoon());
@@ -117,7 +119,7 @@ export class Screen extends Component {
               ${checkbox("people", t("agenda.minutes.people"), minutes.attendance ?? attended <= LISTED, listPeople)}
               ${button(t("results.print"), { kind: "main", onClick: minutes.print })}
             </div>
-            ${this.#readers.panel()} ${reuseButton(desk)} ${this.#menu(record)}
+            ${this.#readers.panel()} ${reuseButton(desk)} ${this.#menu(record)} ${this.#projector.view()}
           </div>
         </div>
         ${minutes.remarks.dialogView(votes)} ${this.#readers.dialogView()}
@@ -136,10 +138,15 @@ export class Screen extends Component {
     ];
     const tidying = meeting.state === "ended" &&
       !desk.isObserver && { label: t("more.tidy"), href: desk.addressOf("tidy") };
+    const projector = !desk.isObserver && {
+      id: "open-projector",
+      label: t("chair.projector.title"),
+      onClick: () => desk.try(() => this.#projector.open()),
+    };
     return menuButton({
       id: "more",
       label: t("menu.more"),
-      groups: [[minutes.remarks.menuItem, ...minutes.menuItems], records, [reuseItem(desk), tidying]],
+      groups: [[minutes.remarks.menuItem, ...minutes.menuItems], records, [reuseItem(desk), projector, tidying]],
     });
   }
 

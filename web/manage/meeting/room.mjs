@@ -22,7 +22,6 @@ import { Follower } from "./follower.mjs";
 import { Members } from "./members.mjs";
 import { Notes } from "./notes.mjs";
 import { Obstacles } from "./obstacles.mjs";
-import { Projector } from "./projector.mjs";
 import { presenceView, roomSees } from "./room-side.mjs";
 import { runningOrder } from "./running-order.mjs";
 import { Tellers } from "./tellers.mjs";
@@ -42,6 +41,8 @@ export class Screen extends Component {
   #vote = null;
   /** While a vote is amended, or an election is taken from the floor. @type {Editor | null} */
   #editor = null;
+  /** It is loaded when it is first opened. @type {import("./projector.mjs").Projector | null} */
+  #projector = null;
   /** The item that the agenda was last scrolled to. */
   #revealed = "";
   controls = new Controls(this.desk, this.#refresh);
@@ -57,7 +58,6 @@ export class Screen extends Component {
   floor = new Floor(this.steps);
   notes = new Notes(this.desk);
   tellers = new Tellers(this.desk);
-  projector = new Projector(this.desk);
   addresses = new Dialog(this.desk, "addresses");
   classes = new WeightClasses(this.desk);
 
@@ -198,7 +198,7 @@ export class Screen extends Component {
       ${this.obstacles.view()} ${this.classes.secrecyLine()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
       <div class="actions">${this.controls.button(t("chair.begin"), this.steps.post("begin"), "main")}
         ${this.tellers.dialog.button(this.tellers.label)}</div>
-      <section class="card addresses">${this.#addresses()} ${this.projector.view()}</section> ${this.tellers.view()}
+      <section class="card addresses">${this.#addresses()} ${this.#projectorButton()}</section> ${this.tellers.view()}
     `;
   }
 
@@ -218,7 +218,7 @@ export class Screen extends Component {
       <section class="room-side" aria-label=${t("chair.who")}>
         <h2>${t("chair.who")}</h2>${presenceView(desk.meeting)} ${this.#editor ? nothing : this.focus.adjournment.remedies()}
         <div class="room-people" tabindex="0" role="group" aria-label=${t("chair.show.all")}>${this.members.view()}</div>
-        ${roomSees(business, Boolean(this.#vote?.show_of_hands))} ${this.projector.view()}
+        ${roomSees(business, Boolean(this.#vote?.show_of_hands))} ${this.#projectorButton()}
       </section>
     </div>`;
   }
@@ -254,6 +254,20 @@ export class Screen extends Component {
       line("chair.address", "/meeting/"),
       trustees.length ? line("chair.address.trustees", "/trustee/") : nothing,
     ];
+  }
+
+  /** An observer gets no link, and opens the screen with her own login. */
+  #projectorButton() {
+    const { desk } = this;
+    const label = t("chair.projector");
+    if (desk.isObserver)
+      return html`<a class="button" href="/meeting/screen/#${desk.election.id}" target="_blank">${label}</a>`;
+    const open = async () => {
+      const { Projector } = await import("./projector.mjs");
+      this.#projector ??= new Projector(desk);
+      await this.#projector.open();
+    };
+    return html`${button(label, { id: "open-projector", onClick: () => desk.try(open) })} ${this.#projector?.view()}`;
   }
 
   /** Only while the file is not open on this page. */
