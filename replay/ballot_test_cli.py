@@ -20,7 +20,7 @@ from .events.reader import EventReader
 from .export.records import Record
 from .export.source import open_source
 from .options import ElectionCommand, Pin, accept_option, as_json, genesis_option, read_election
-from .reading import email_option, failures, login
+from .reading import failures, login, login_options
 from .terminal import say
 
 _LOOKALIKES = str.maketrans("OIL", "011")
@@ -46,7 +46,7 @@ def _read_fingerprint(context: click.Context, parameter: click.Parameter, value:
 @click.option("--fingerprint", callback=_read_fingerprint, help="The fingerprint that you noted before the test.")
 @genesis_option
 @accept_option
-@email_option
+@login_options
 @as_json
 def ballot_test_command(
     election: bytes,
@@ -56,6 +56,7 @@ def ballot_test_command(
     genesis: str | None,
     accepted: frozenset[bytes],
     email: str | None,
+    admin: bool,
     as_json: bool,
 ) -> None:
     """Check a tested ballot: does it hold your choice?
@@ -68,7 +69,7 @@ def ballot_test_command(
     """
     pin = Pin(genesis)
     text = file.read()
-    with failures(), login(email, source):
+    with failures(), login(email, source, admin=admin):
         document = _proven_definition(open_source(source, election=election), election, pin.hash, accepted)
     definition = decode_definition(document)
     try:

@@ -12,7 +12,7 @@ from ..ledger.format.receipt import ReceiptError
 from .consistency import Older, read_older, read_proof
 from .export.source import open_source
 from .options import Pin, accept_option, as_json, existing_file, genesis_option
-from .reading import email_option, failures, login
+from .reading import failures, login, login_options
 from .receipt import Confirmed, check_in_export, check_receipt, pinned
 from .terminal import say
 
@@ -40,11 +40,12 @@ class WalletReceipt(msgspec.Struct):
 @click.option("--consistency", type=existing_file, help="The file with the server's proof between the two checkpoints.")
 @genesis_option
 @accept_option
-@email_option
+@login_options
 @as_json
 def receipt_command(
     file: Path,
     email: str | None,
+    admin: bool,
     ballot: Path | None,
     source: str | None,
     checkpoint: Path | None,
@@ -73,7 +74,7 @@ def receipt_command(
         raise click.UsageError("give the nodes' keys: --genesis FILE, or --export SOURCE")
     kept = _kept(file)
     body = ballot.read_bytes() if ballot else (kept.body or None)
-    with failures(), login(email, source or ""):
+    with failures(), login(email, source or "", admin=admin):
         try:
             older = _older(kept, checkpoint, consistency)
             confirmed = _confirm(kept.receipt, body, source, pin, accepted, older)

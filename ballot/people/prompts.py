@@ -77,9 +77,7 @@ async def ask_code(email: str) -> str:
 
 
 async def ask_second_step(refusal: Refused | None) -> str:
-    if refusal:
-        tell(refusal.detail)
-    return str(await asyncio.to_thread(click.prompt, "Code from your authenticator app, or a recovery code", err=True))
+    return await asyncio.to_thread(terminal.ask_second_step, refusal.detail if refusal else "")
 
 
 def terminal_account(connections: Connections, email: str, password: str = "") -> Account:
@@ -93,7 +91,7 @@ def ask_secret(file: Path | None, name: str = "Password of the account", *, new:
         return sys.stdin.readline().rstrip("\r\n")
     if file:
         return file.read_text("utf-8").partition("\n")[0].rstrip("\r")
-    return str(click.prompt(name, hide_input=True, confirmation_prompt=new, err=True))
+    return terminal.ask_hidden(name, new=new)
 
 
 class NotRecorded(Exception):

@@ -4,7 +4,7 @@ import click
 
 from ..export.source import open_source
 from ..options import Bar, Pin, as_json, genesis_option, linked_election, organiser_key_option, read_election
-from ..reading import email_option, failures, login
+from ..reading import failures, login, login_options
 from .report import Level, Report
 from .run import audit as run_audit
 from .show import json_parts, show_report
@@ -33,11 +33,12 @@ from .show import json_parts, show_report
     is_flag=True,
     help="Open every ballot again with the released keys, even if a published seed proves what is in it.",
 )
-@email_option
+@login_options
 @as_json
 def audit_command(
     source: str,
     email: str | None,
+    admin: bool,
     genesis: str | None,
     workers: int | None,
     organisers: frozenset[bytes],
@@ -66,7 +67,7 @@ def audit_command(
     """
     pin = Pin(genesis)
     election = election or linked_election(source)
-    with failures(), login(email, source), Bar(quiet=as_json) as bar:
+    with failures(), login(email, source, admin=admin), Bar(quiet=as_json) as bar:
         records = open_source(source, bar.reading, election)
         report = run_audit(
             records,

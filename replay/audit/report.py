@@ -65,8 +65,9 @@ CAVEAT_AFTER_RESUMPTION = (
     " would expose a dishonest registrar who voted for its holder. Compare it with the margin."
 )
 INCOMPLETE = (
-    "withheld entries are older than labels, so nothing proves that they belong to other elections. Only the full"
-    " export settles that: ask an admin for it"
+    "withheld entries are older than labels, so nothing proves that they belong to other elections. Only the whole"
+    " log settles that: an admin gets it with `ballot replay export URL FILE --email ADDRESS --admin`, and the server's"
+    " operator with `ballot operator export FILE`"
 )
 """It follows their number."""
 

@@ -17,7 +17,7 @@ from ..export.download import Downloaded, ExtractChanged, records_of
 from ..export.records import CutShort, Record
 from ..export.source import open_source
 from ..options import Pin, accept_option, as_json, genesis_option, linked_election, read_election
-from ..reading import email_option, failures, login
+from ..reading import failures, login, login_options
 from ..terminal import NoVerdict, say
 from .reader import EventReader
 from .text import in_full, one_line, signatures_by_node
@@ -36,7 +36,7 @@ def _read_kinds(context: click.Context, parameter: click.Parameter, values: tupl
 @click.option("--follow", is_flag=True, help="Wait for a server's new events, until Ctrl-C.")
 @genesis_option
 @accept_option
-@email_option
+@login_options
 @as_json
 def log_command(
     source: str,
@@ -46,6 +46,7 @@ def log_command(
     genesis: str | None,
     accepted: frozenset[bytes],
     email: str | None,
+    admin: bool,
     as_json: bool,
 ) -> None:
     """Print one line for each event of a log.
@@ -59,7 +60,7 @@ def log_command(
     wanted = EventFilter(kinds, election or linked_election(source))
     pin = Pin(genesis)
     printed_up_to = 0
-    with failures(), login(email, source):
+    with failures(), login(email, source, admin=admin):
         while True:
             try:
                 with closing(EventReader(pin.hash, accepted)) as reader:
@@ -85,17 +86,23 @@ def _events(reader: EventReader, source: str, wanted: EventFilter, *, follow: bo
 @click.argument("index", type=click.IntRange(min=1))
 @genesis_option
 @accept_option
-@email_option
+@login_options
 @as_json
 def show_command(
-    source: str, index: int, genesis: str | None, accepted: frozenset[bytes], email: str | None, as_json: bool
+    source: str,
+    index: int,
+    genesis: str | None,
+    accepted: frozenset[bytes],
+    email: str | None,
+    admin: bool,
+    as_json: bool,
 ) -> None:
     """Print one event, and who signed for it.
 
     SOURCE is a file, a folder with its parts, or a server's address. The log is verified from its genesis to the first
     checkpoint that covers entry INDEX.
     """
-    with failures(), login(email, source), closing(EventReader(Pin(genesis).hash, accepted)) as reader:
+    with failures(), login(email, source, admin=admin), closing(EventReader(Pin(genesis).hash, accepted)) as reader:
         signed = next(reader.read(open_source(source), lambda entry: entry.index == index, whole=True), None)
     if signed is None and index <= reader.covered:
         raise NoVerdict(f"entry {index} is withheld: it is about an account, or about somebody else's election")

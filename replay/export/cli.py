@@ -6,7 +6,7 @@ from pathlib import Path
 import click
 
 from ..options import Bar, linked_election, read_election
-from ..reading import email_option, failures, login
+from ..reading import failures, login, login_options
 from ..terminal import say
 from .answer import is_url
 from .download import download
@@ -16,17 +16,19 @@ from .download import download
 @click.argument("url")
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 @click.option("--election", metavar="ID", callback=read_election, help="Only this election and its related votes.")
-@email_option
-def export_command(url: str, file: Path, election: bytes, email: str | None) -> None:
+@login_options
+def export_command(url: str, file: Path, election: bytes, email: str | None, admin: bool) -> None:
     """Download the log into FILE.
 
     URL is a server's address, or an election's link. You get the elections that you may read, and the others are
-    withheld. If the connection breaks, the download continues by itself. If a download of the whole log ends early, run
-    the same command again, also with another server's URL: it continues from FILE.part. FILE itself is replaced only
-    when everything is there.
+    withheld. With --admin, a server's address gives the whole log.
+
+    If the connection breaks, the download continues by itself. If a download of the whole log ends early, run the same
+    command again, also with another server's URL: it continues from FILE.part. FILE itself is replaced only when
+    everything is there.
     """
     if not is_url(url):
         raise click.UsageError("URL must start with http:// or https://")
-    with failures(), login(email, url), Bar(quiet=False) as bar:
+    with failures(), login(email, url, admin=admin), Bar(quiet=False) as bar:
         done = download(url, file, partial(bar.show, "entries"), election or linked_election(url))
     say(f"{file}: {file.stat().st_size} bytes, {done.count} entries" + (" (an extract)" if done.extract else ""))
