@@ -2,10 +2,11 @@
 
 import asyncio
 from collections.abc import Iterator, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 
 import click
 import msgspec
+lazy import psycopg
 
 from ..ledger.client import LedgerClient
 from ..ledger.members.overview import member_summaries
@@ -16,6 +17,10 @@ from .config import Settings, settings_or_exit
 TIMEOUT_S = 5.0
 FAULTY = 1
 NO_ANSWER = 3
+NO_LABELS = (
+    "Labels have not begun, so a member's audit is incomplete. They begin once all nodes are upgraded and no election "
+    "is open or being counted, or with `ballot operator begin-labels`."
+)
 
 
 @click.command()
@@ -26,12 +31,15 @@ def status(as_json: bool) -> None:
     Run this on a node, with its environment. The exit status is 0 if a node leads and none has a fault, 3 if this node
     does not answer, and otherwise 1.
     """
-    members = asyncio.run(_ask(settings_or_exit()))
+    settings = settings_or_exit()
+    members = asyncio.run(_ask(settings))
     problems = list(problems_of(members))
     if as_json:
         click.echo(msgspec.json.encode({"healthy": not problems, "problems": problems, "members": members}))
     else:
         say(*_table(members), "", *(problems or ["no node reports a fault"]))
+        if not problems and asyncio.run(_awaits_labels(settings)):
+            say(NO_LABELS)
     if problems:
         raise SystemExit(FAULTY if any(member.role for member in members) else NO_ANSWER)
 
@@ -41,6 +49,14 @@ async def _ask(settings: Settings) -> list[MemberSummary]:
         if own_status := await client.status_within(TIMEOUT_S):
             return await member_summaries(client, own_status)
     return [summary_of(settings.node, None, voter=True)]
+
+
+async def _awaits_labels(settings: Settings) -> bool:
+    """Tells whether labels are known not to have begun. The status does not depend on an answer from the database."""
+    with suppress(psycopg.Error, TimeoutError):
+        async with asyncio.timeout(TIMEOUT_S), await psycopg.AsyncConnection.connect(settings.dsn) as connection:
+            return await (await connection.execute("select from labelling")).fetchone() is None
+    return False
 
 
 def problems_of(members: Sequence[MemberSummary]) -> Iterator[str]:
