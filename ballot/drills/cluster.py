@@ -2,7 +2,7 @@
 
 import asyncio
 import secrets
-from collections.abc import Mapping
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -35,13 +35,17 @@ TALLY_S, PATIENCE_S = 60.0, 30.0
 
 @dataclass(frozen=True)
 class Parts:
-    """`node` runs the drill. `urls`: each node's API. `gently`: ask a leader to hand over instead of killing it."""
+    """`node` runs the drill. `urls`: each node's API. `gently`: ask a leader to hand over instead of killing it.
+
+    `entries_from` reads this node's log from an index on. The API would withhold some of it from a drill's accounts.
+    """
 
     node: int
     urls: Mapping[int, str]
     ledger: LedgerClient
     redis: Redis
     genesis: Entry
+    entries_from: Callable[[int], Awaitable[Sequence[Entry]]]
     gently: bool = False
 
 

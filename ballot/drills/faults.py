@@ -15,8 +15,7 @@ from ..client.vote import TrustedElection
 from ..client.voter import Voter
 from ..client.waiting import same_entry, until
 from ..ledger.errors import Unavailable
-from ..ledger.format.base64url import b64, unb64
-from ..ledger.format.entry import parse
+from ..ledger.format.base64url import b64
 from ..schemes.blind.voting.ballot import parse_ballot
 from .cluster import PATIENCE_S, QUESTION, TITLE, DrillCluster
 from .record import Failed, Recorder, expect
@@ -217,7 +216,8 @@ async def clock_skew(cluster: DrillCluster, record: Recorder) -> None:
             await cluster.ledger.drill(leader, "skew", 0)
     with record.step("every entry is later than the one before it, and no wrong time got into the log") as step:
         await _record_entries(cluster)
-        times = await _times(cluster, first)
+        await cluster.ledger.read_index()
+        times = [entry.time_us for entry in await cluster.parts.entries_from(first)]
         expect(all(early < late for early, late in pairwise(times)), "times do not rise")
         ahead = max(times) - time.time_ns() // 1000
         step.saw = f"{len(times)} entries, the last {-ahead / 1e6:.3f} s ago"
@@ -238,18 +238,3 @@ async def _record_entries(cluster: DrillCluster, count: int = 5) -> int:
     for number in range(count):
         await organiser.draft(f"{TITLE}clock {number}", [QUESTION])
     return count
-
-
-async def _times(cluster: DrillCluster, first: int) -> list[int]:
-    """The times of all entries from `first` on, from this node's log."""
-    api = await cluster.organiser_api()
-    place = cluster.numbers.index(cluster.parts.node)
-    last = (await cluster.ledger.status()).applied
-    times: list[int] = []
-    while first <= last:
-        path = f"/api/ledger/entries?from={first}&to={last}"
-        fields = (await api.ask("GET", path, only_at=place)).json()["entries"]
-        times += [parse(unb64(entry["header"]), unb64(entry["public"])).time_us for entry in fields]
-        first += len(fields)
-        expect(bool(fields), "the log is not shown")
-    return times

@@ -10,12 +10,15 @@ from ..drills.runner import Drills, NotNow, Tell
 from ..http.deps import Pool, make_pool
 from ..http.plumbing.problems import Refused
 from ..ledger.client import LedgerClient
-from ..projections.db.rows import column
+from ..ledger.format.entry import Entry, parse
+from ..projections.db.rows import column, select
 from ..redis_clients import make_redis
 from ..voting.drafts.documents import decode_draft
 from .config import Settings
 
 _OPEN_DRAFTS = "select draft from elections where status = 'open' and draft is not null order by opened_at desc"
+_ENTRIES = """
+select header, public from ledger_entry where index between %s and (select index from ledger_applied) order by index"""
 
 
 def make_drills(
@@ -24,13 +27,17 @@ def make_drills(
     """Without BALLOT_API, drills know only this node's own API."""
     host, port = settings.http
     urls = settings.api or {settings.node: f"http://{host}:{port}"}
-    parts = Parts(settings.node, urls, ledger, redis, settings.genesis())
+
+    async def entries_from(first: int) -> Sequence[Entry]:
+        async with db.connection() as connection:
+            return [parse(header, public) for header, public in await select(connection, _ENTRIES, (first,))]
 
     async def open_titles() -> Sequence[str]:
         async with db.connection() as connection:
             drafts = await column(connection, _OPEN_DRAFTS)
         return [decode_draft(draft).title for draft in drafts]
 
+    parts = Parts(settings.node, urls, ledger, redis, settings.genesis(), entries_from)
     return Drills(parts, open_titles, tell)
 
 

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
+from pathlib import Path
 from typing import Any
 
 import psycopg
@@ -10,6 +11,9 @@ import pytest
 
 from ballot.client.account import Account
 from ballot.drills.runner import DRILLS
+from ballot.node.exporting import save_export
+from ballot.replay.audit.run import audit
+from ballot.replay.export.source import open_source
 from tests.support.town import FAILOVER, Town, running_town
 from tests.support.waiting import until
 
@@ -84,7 +88,9 @@ async def test_the_drill_passes_and_leaves_no_election_open(town: Town, admin: A
     assert b"@drill.invalid" not in (await admin.api.ask("GET", "/api/roles?consistency=linearizable")).body
 
 
-async def test_what_the_drills_wrote_passes_the_audit(town: Town) -> None:
+async def test_what_the_drills_wrote_passes_the_audit(town: Town, tmp_path: Path) -> None:
     await town.all_applied()
-    report = await town.audit()
+    await town.log().checkpoint(town.organiser_account.api.index)
+    await asyncio.to_thread(save_export, town.cluster.nodes[0].settings, tmp_path / "export")
+    report = await asyncio.to_thread(audit, open_source(tmp_path / "export"), workers=1)
     assert report.passed, report.findings

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Sequence
 from typing import Any, cast
+from unittest.mock import AsyncMock
 
 import pytest
 import redis
@@ -41,7 +42,7 @@ async def asks_everybody(cluster: DrillCluster, record: Recorder) -> None:
 
 def run(monkeypatch: pytest.MonkeyPatch, **status: Any) -> DrillResult:
     monkeypatch.setattr(runner, "DRILLS", {"vote": asks_everybody})
-    parts = Parts(1, URLS, cast(LedgerClient, Ledger(**status)), cast(Any, None), genesis(members()))
+    parts = Parts(1, URLS, cast(LedgerClient, Ledger(**status)), cast(Any, None), genesis(members()), AsyncMock())
     return asyncio.run(Drills(parts, nothing_open).run("vote"))
 
 
