@@ -1,11 +1,11 @@
 """What the demo checks at the end, and how it shows its progress and the results."""
 
-import io
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from pathlib import Path
 from threading import Lock
 from typing import Any
 
@@ -19,7 +19,7 @@ from ..client.voter import NotReady, Voter
 from ..replay.audit.report import Report
 from ..replay.audit.run import audit
 from ..replay.count.show import print_count
-from ..replay.export.records import read_export
+from ..replay.export.source import open_source
 from ..schemes.blind.voting.ballot import parse_ballot
 from ..voting.definitions.question import Question
 from .casting import Casting
@@ -128,9 +128,9 @@ def check_input(
     )
 
 
-def audit_export(export: bytes, genesis_hash: bytes) -> Report:
+def audit_export(export: Path, genesis_hash: bytes) -> Report:
     """Audits an export that a node gave. It trusts only the genesis hash. Takes a while."""
-    return audit(read_export(io.BytesIO(export)), genesis_hash=genesis_hash)
+    return audit(open_source(export), genesis_hash=genesis_hash)
 
 
 def facts(found: DemoFindings) -> list[tuple[str, str, bool]]:
@@ -144,6 +144,7 @@ def facts(found: DemoFindings) -> list[tuple[str, str, bool]]:
     is_equal = len(set(found.digests)) == 1
     audited = "passed" if report.passed else f"FAILED, {len(report.findings)} findings"
     audited += f": {report.entries} entries, {report.checkpoints} checkpoints"
+    audited += f", {report.withheld} entries WITHHELD" if report.withheld else ""
     return [
         ("ballots acknowledged", str(acknowledged), acknowledged == found.ballots),
         ("ballots without an answer at first", again, True),
@@ -157,7 +158,7 @@ def facts(found: DemoFindings) -> list[tuple[str, str, bool]]:
         ("count", "that of the ballots drawn" if is_right else "WRONG", is_right),
         ("count attested by", attested, agreeing == nodes and not results["disputed"]),
         ("public state of the nodes", f"equal at entry {found.index}" if is_equal else "DIFFERENT", is_equal),
-        ("audit of the export", audited, report.passed),
+        ("audit of the export", audited, report.passed and not report.withheld),
         ("whole demo", f"{found.seconds:.0f} s", True),
     ]
 

@@ -16,6 +16,7 @@ from ..client.vote import TrustedElection
 from ..client.voter import Voter
 from ..client.waiting import same_entry, until
 from ..local.cluster import Cluster
+from ..node.exporting import save_export
 from ..schemes.blind.client import board
 from ..schemes.mixnet.client.reader import input_names
 from ..schemes.mixnet.client.trustee import MixTrustee
@@ -142,7 +143,8 @@ class _Demo:
             index, digests = await same_entry(connections, account.api.index)
             # An export ends with what a majority has signed.
             await self._voters[0].log.checkpoint(index)
-            export = (await account.api.ask("GET", "/api/ledger/export")).body
+            export = self._cluster.folder / "election.ballots"
+            await asyncio.to_thread(save_export, self._cluster.nodes[0].settings, export)
             report = await asyncio.to_thread(audit_export, export, self._cluster.genesis.hash)
         lot = bytes.fromhex(results["tally"]["lot"])
         expected = count_election([self._sample.question], [[answer] for answer in self._drawn], lot)

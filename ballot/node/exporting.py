@@ -1,5 +1,6 @@
 """Lets the operator export the whole log from the node's database. It needs no login, and no ledger process."""
 
+import asyncio
 import os
 from contextlib import nullcontext
 from pathlib import Path
@@ -31,7 +32,7 @@ async def write_export(settings: Settings, output: IO[bytes]) -> int:
     return size
 
 
-async def save_export(settings: Settings, path: Path) -> int:
+def save_export(settings: Settings, path: Path) -> int:
     """Writes the export into a file that only its owner reads, and that is replaced only when everything is there.
 
     Returns and raises as `write_export`.
@@ -42,7 +43,7 @@ async def save_export(settings: Settings, path: Path) -> int:
     if not os.access(path.parent, os.W_OK):
         raise OperatorError(f"{path.parent} is not a folder that you may write to")
     with NamedTemporaryFile(dir=path.parent, prefix=f".{path.name}.", delete_on_close=False) as draft:
-        size = await write_export(settings, draft)
+        size = asyncio.run(write_export(settings, draft))
         os.fsync(draft.fileno())
         os.replace(draft.name, path)
     sync_folder(path.parent)

@@ -78,6 +78,7 @@ def test_the_last_line_says_that_all_is_well() -> None:
         lambda found: replace(found, board=replace(found.board, unproven=1)),
         lambda found: replace(found, board=replace(found.board, published=3)),
         lambda found: replace(found, ballots=5),
+        lambda found: replace(found, report=replace(found.report, withheld=1)),
         lambda found: replace(found, digests=["a", "a", "b"]),
         lambda found: replace(found, expected=count_election([QUESTION], [[[2]]])),
         lambda found: replace(found, results={**found.results, "disputed": True}),
