@@ -3,7 +3,8 @@
     SERVER_URL=http://127.0.0.1:PORT BALLOT_API_KEY=... python examples/projection.py
 
 A row is written together with the index of its event. So the program can be stopped at any moment, and resumes without
-missing an event or counting one twice. It takes the events on the server's word.
+missing an event or counting one twice. It takes the events on the server's word, and sees only the
+elections that the key's owner reads.
 """
 
 import asyncio

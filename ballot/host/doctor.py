@@ -76,7 +76,7 @@ def _site(config: HostConfig) -> str:
 def _readers(config: HostConfig) -> str:
     if config.public:
         return "anybody can read the log, with every result: `ballot host install --members-only` closes it"
-    return "only members can read the log: `ballot host install --public` opens it to anybody"
+    return "only admins can read the log, and members their elections: `ballot host install --public` opens it to all"
 
 
 def _programs(folder: HostFolder, config: HostConfig) -> str:

@@ -169,7 +169,7 @@ async def _go_on(settings: Settings, *, is_rehearsal: bool, pause: bool = False)
         raise HostError(describe_loss(loss))
     assert entry is not None
     said = [
-        f"Entry {entry.index} of the public log says for ever that what came after the backup is lost.",
+        f"Entry {entry.index} of the log says for ever that what came after the backup is lost.",
         f"Publish its hash, by which voters' and observers' programs accept that: {entry.hash.hex()}",
     ]
     async with without_duties(settings, entry.index):

@@ -102,7 +102,7 @@ def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where
         assert addresses(printed)[1:] == first[1:], "where nobody took its place"
         assert f"node 1, API: not at port {port} as before" in printed
         assert "first organiser" not in printed
-        assert "Only members can read the log" in printed
+        assert "Sign in to read the log" in printed
         assert ask(f"http://{first[1]}/api/ledger/export")[0] == 401
         renewed = ask(f"http://{first[1]}/api/auth/refresh", {"refresh_token": token})
         assert renewed[0] == 200, "the organiser is still signed in"

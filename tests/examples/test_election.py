@@ -1,4 +1,4 @@
-"""examples/election.py prints what its README says. It audits the whole log, so it has a town of its own."""
+"""examples/election.py prints what its README says. Its server keeps the log closed, as by default."""
 
 import re
 
@@ -13,11 +13,18 @@ from tests.support.examples import (
     running,
     vote_by_example,
 )
+from tests.support.in_process import InProcessCluster
 from tests.support.manual import Manual
+from tests.support.town import running_town
 
-pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
+pytestmark = pytest.mark.cluster
 
 PROGRAM = EXAMPLES / "election.py"
+
+
+@pytest.fixture(scope="module")
+def town():
+    yield from running_town(InProcessCluster, nodes=1, BALLOT_MEMBERS_ONLY="1")
 
 
 async def test_it_ends_with_the_audited_result(town):
