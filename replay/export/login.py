@@ -35,7 +35,7 @@ class ReaderLogin(BaseHandler):
 
     def sign_in(self, email: str, ask_code: Callable[[str], str], *, with_roles: bool) -> None:
         """Signs in for voting, or `with_roles`, for which the account may need its password and second step."""
-        proof = {"challenge": self._post("code", email=email).get("challenge"), "code": ask_code(email)}
+        proof: dict[str, Any] = {"challenge": self._post("code", email=email).get("challenge"), "code": ask_code(email)}
         self._take(self._verify_with_roles(proof) if with_roles else self._post("otp/verify", **proof, voting=True))
 
     def _verify_with_roles(self, proof: dict[str, Any]) -> dict[str, Any]:
