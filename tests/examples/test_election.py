@@ -23,8 +23,9 @@ PROGRAM = EXAMPLES / "election.py"
 
 
 @pytest.fixture(scope="module")
-def town():
-    yield from running_town(InProcessCluster, nodes=1, BALLOT_MEMBERS_ONLY="1")
+def town(tmp_path_factory):
+    local = str(tmp_path_factory.mktemp("local"))
+    yield from running_town(InProcessCluster, nodes=1, BALLOT_MEMBERS_ONLY="1", BALLOT_LOCAL=local)
 
 
 async def test_it_ends_with_the_audited_result(town):
