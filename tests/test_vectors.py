@@ -29,6 +29,7 @@ INTERNAL = {
         "agenda",
         "changes",
         "decision",
+        "extract",
         "redaction",
         "rehearsal",
         "round",

@@ -4,6 +4,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { readEvent } from "../../web/lib/audit/events.mjs";
 import { audit } from "../../web/lib/audit/run.mjs";
 import { countQuestion, drawLot } from "../../web/lib/counting/index.mjs";
 import { isSound } from "../../web/lib/cryptography/ed25519.mjs";
@@ -65,6 +66,18 @@ const CHECKS = {
       same(hashes, [one.prev_hash, one.private_digest, one.hash, one.leaf]) &&
       digest === one.private_digest
     );
+  },
+  labels(one) {
+    const leaf = leafOf(unhex(one.header));
+    if (hex(leaf) !== one.leaf || hex(leafHash(leaf)) !== one.leaf_hash) throw new Error("another leaf");
+    const { entry, problem } = readEntry(...bytesOf(one, "header", "public"));
+    return !problem && Boolean(readEvent(entry));
+  },
+  async extracts(one) {
+    const { findings, withheld = 0, unproven = 0, passed } = await audit(readExport(unhex(one.export)));
+    const found = [findings.map(({ name, index }) => [name, index]), withheld, unproven];
+    if (!same(found, [one.findings, one.withheld, one.unproven])) throw new Error(JSON.stringify(found));
+    return passed;
   },
   tree(one) {
     if (one.name === "root") return hex(grown.root(one.size)) === one.root;

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from tests.support.vectors import bytes_, choices, codes, counts, directions, keys, ledger, votes
+from tests.support.vectors import bytes_, choices, codes, counts, directions, extracts, keys, ledger, votes
 from tests.support.vectors.fixed import fixed_chance
 
 FOLDER = Path(__file__).parents[2] / "data" / "vectors"
@@ -21,6 +21,8 @@ MAKERS: dict[str, Callable[[], Vectors]] = {
     "documents": bytes_.documents,
     "msgpack": bytes_.packed,
     "entries": ledger.entries,
+    "labels": extracts.labels,
+    "extracts": extracts.extracts,
     "tree": ledger.tree,
     "checkpoints": ledger.checkpoints,
     "keys": keys.weak_and_sound,

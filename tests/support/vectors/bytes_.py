@@ -73,6 +73,8 @@ EXAMPLES: dict[str, list[bytes]] = {
     "arrive": [ID, ID[::-1]],
     "leave": [ID, ID[::-1]],
     **mixnet.FRAMES,
+    "label": [ID],
+    "leaf": [ID, H32],
 }
 """Every kind of frame that the protocol hashes, signs or stores, with fields of the right form."""
 

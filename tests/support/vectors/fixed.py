@@ -13,7 +13,9 @@ from ballot.schemes.blind.voting import signatures as blind
 from tests.world import log
 
 
-def accepts(refusal: type[Exception], check: Callable[..., object], *arguments: object) -> bool:
+def accepts(
+    refusal: type[Exception] | tuple[type[Exception], ...], check: Callable[..., object], *arguments: object
+) -> bool:
     """Whether `check` does not refuse its arguments."""
     try:
         check(*arguments)

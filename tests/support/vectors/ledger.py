@@ -15,7 +15,7 @@ from ballot.ledger.format.merkle import Tree, leaf_hash
 from ballot.ledger.format.proof import ProofError, verify_consistency, verify_inclusion
 from ballot.ledger.format.receipt import ReceiptError
 from ballot.replay.audit.run import audit
-from ballot.replay.export.records import Record, read_export
+from ballot.replay.export.records import MAGIC, MAGICS, Record, read_export
 from ballot.replay.receipt import check_receipt
 from tests.support.attacks.file import by_minority, lines_of, other_origin, padded_majority, renamed, without_leader
 from tests.support.attacks.members import changed, recovered, with_node
@@ -212,7 +212,8 @@ def made() -> dict[str, list[Record]]:
 
 
 def exports() -> dict[str, bytes]:
-    return {name: as_bytes(records) for name, records in made().items()}
+    """Returns files of version 1, which verifiers must still read. `extracts.json` has those of version 2."""
+    return {name: as_bytes(records).replace(MAGIC, MAGICS[0], 1) for name, records in made().items()}
 
 
 def verdicts() -> dict[str, Any]:
