@@ -216,7 +216,7 @@ def _ledger(cluster: MemoryCluster, what: str, query: Mapping[str, int]) -> Any:
     if what.startswith("openings/"):
         return cluster.confirmations(unb64(what.removeprefix("openings/")))
     if what == "entries":
-        return _shown(cluster, cluster.entries[query["from"] - 1 : query["to"]])
+        return _shown(cluster, cluster.entries[query["from"] - 1 : query.get("to")])
     if what == "members":
         lists = [entry for entry in cluster.entries if entry.kind in CONF_KINDS and entry.index >= query["from"]]
         following = lists[MOST_LISTS - 1].index + 1 if len(lists) >= MOST_LISTS else None

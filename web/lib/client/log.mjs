@@ -81,7 +81,7 @@ export class Log {
 
   /**
    * Entry `index`, proven to be in a tree that a majority signed. Throws Untrusted, and what the verifier throws.
-   * `anonymouslyOf`: it never sends a login, and names this eid instead.
+   * @param {number} index @param {{anonymouslyOf?: Uint8Array | null}} [options] It then sends this eid, and no login.
    */
   async entry(index, { anonymouslyOf: eid = null } = {}) {
     return this.#acrossRecovery(async () => {

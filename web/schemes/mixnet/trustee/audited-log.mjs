@@ -52,6 +52,8 @@ class TrusteeState extends AuditState {
 }
 
 export class AuditedLog {
+  /** @type {TrusteeState} It is replaced when the log is read again. */
+  state;
   #account;
   #log;
   #id;

@@ -39,6 +39,7 @@ import { fingerprintsOf, mixnetPath } from "./key-making.mjs";
  * @property {number} lateVoters Who was added or replaced after the opening.
  * @property {number} newCodes The voting codes that were replaced after the opening.
  * @property {boolean} isResumed It went on after a restore, which is safe only if it was never counted before.
+ * @property {number} unproven The withheld entries that are older than labels, and could hide another count.
  * @property {boolean} isApproved This device has recorded the trustee's approval.
  * @property {boolean} hasTakenPart The log has a step that the trustee signed for this input.
  *
@@ -118,6 +119,7 @@ export class Counter {
         ballots: sizes[index],
       })),
       ...irregularities(election),
+      unproven: this.#parties.log.state.unproven,
       isApproved: await this.#isApproved(input),
       hasTakenPart: steps.some(({ author }) => author === number),
     };

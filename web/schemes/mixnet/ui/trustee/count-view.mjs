@@ -75,7 +75,7 @@ function facts(review) {
 export const ballotsIn = ({ classes }) => classes.reduce((sum, { ballots }) => sum + ballots, 0);
 
 /** A sentence for each way in which the count could reveal a vote. @param {Review} review */
-export function doubtsAbout({ lateVoters, newCodes, exposed, isResumed }) {
+export function doubtsAbout({ lateVoters, newCodes, exposed, isResumed, unproven }) {
   const causes = [...new Set(exposed.map(({ cause }) => cause))];
   const exposures = causes.map((cause) => {
     const number = exposed.reduce((sum, set) => sum + (set.cause === cause ? set.ballots : 0), 0);
@@ -83,7 +83,14 @@ export function doubtsAbout({ lateVoters, newCodes, exposed, isResumed }) {
   });
   const late = lateVoters ? [t("mix.late", { number: lateVoters })] : [];
   const resumption = isResumed ? [t("mix.resumed")] : [];
-  return [...resumption, ...late, ...(newCodes ? [t("mix.codes", { number: newCodes })] : []), ...exposures];
+  const withheld = unproven ? [t("mix.unproven", { number: unproven })] : [];
+  return [
+    ...resumption,
+    ...withheld,
+    ...late,
+    ...(newCodes ? [t("mix.codes", { number: newCodes })] : []),
+    ...exposures,
+  ];
 }
 
 /** @param {Review["classes"]} classes */
