@@ -99,7 +99,7 @@ async def test_a_voter_tries_a_wrong_address_votes_and_finds_her_ballot_without_
         await says(check, "Your ballot is published and was counted")
 
 
-async def test_a_result_is_for_its_readers_until_it_is_published(pages, is_log_closed):
+async def test_a_result_is_for_its_readers_until_it_is_published(pages):
     town = pages.town
     voter, [stranger] = await town.voter(), addresses(town, "stranger")
     election = await town.open_for([voter.account.email], title="Harbour fees")
@@ -122,9 +122,6 @@ async def test_a_result_is_for_its_readers_until_it_is_published(pages, is_log_c
         await page.get_by_role("link", name="Harbour fees").click()
         await page.get_by_role("link", name="Check this result").click()
         await page.get_by_role("button", name="Check everything").click()
-        if is_log_closed:
-            await says(page, "which it shows only to members", "readers-check")
-            await sign_in(page, town, voter.account.email)
         await says(page, "Everything is right")
 
 

@@ -35,6 +35,10 @@ const state = {
   fingerprint: "",
   /** The one election or meeting to check in full, in hex. Empty for all. */
   only: hex(unbase64url(wanted) ?? new Uint8Array()),
+  /** Whether the download is narrowed to that one's family. */
+  isNarrowed: unbase64url(wanted)?.length === 16,
+  /** The sign-in, while an admin is asked for. */
+  adminEntrance: null,
   /** The file that was audited, if any. */
   record: null,
   /** The size of the download, or 0 if it is not known. */
@@ -47,21 +51,49 @@ function change(news) {
 }
 
 async function audit(task, input, fromFile = "") {
-  change({ running: true, progress: null, answer: null, ballot: null, fromFile, record: input.file });
+  change({
+    running: true,
+    progress: null,
+    answer: null,
+    ballot: null,
+    adminEntrance: null,
+    fromFile,
+    record: input.file,
+  });
   const answer = await auditor.ask(task, { ...input, only: state.only });
   change({ running: false, answer });
   if (state.receipt && answer.report) await look(state.receipt);
 }
 
-/** The reader says who they are only where the log is kept for members. */
+/** @param {string} route */
+const ledgerPath = (route) => `/api/ledger/${route}${state.isNarrowed ? `?election=${wanted}` : ""}`;
+
+/** Downloads the reader's extract, and audits it. The reader says who they are only if the node asks. */
 async function everything() {
-  await audit("nodes", { nodes: api.nodes });
+  const source = { nodes: api.nodes, path: ledgerPath("export") };
+  await audit("nodes", source);
   const token = state.answer.refusal === "NotAuthenticated" && (await api.accessToken().catch(() => ""));
-  if (token) await audit("nodes", { nodes: api.nodes, token });
+  if (token) await audit("nodes", { ...source, token });
   if (isOutsider(state.answer.refusal)) await askWho().catch(recoverFrom);
 }
 
-const isOutsider = (refusal) => ["NotAuthenticated", "InvalidToken", "MembersOnly"].includes(refusal);
+const isOutsider = (refusal) => ["NotAuthenticated", "InvalidToken", "NotAReader"].includes(refusal);
+const isAdmin = () => Boolean(api.user?.roles.includes("admin"));
+
+/** Audits the whole log, which only an admin gets. It asks for her login first, unless the page has it. */
+async function wholeLog() {
+  const token = isAdmin() && (await api.accessToken().catch(() => ""));
+  if (!token) return askAdmin(false);
+  state.isNarrowed = false;
+  await audit("nodes", { nodes: api.nodes, path: ledgerPath("export"), token });
+  if (isOutsider(state.answer.refusal)) await askWho().catch(recoverFrom);
+}
+
+/** @param {boolean} wasRefused Whether somebody has just signed in who is no admin. */
+function askAdmin(wasRefused) {
+  const onDone = () => (isAdmin() ? wholeLog() : askAdmin(true));
+  change({ adminEntrance: { signIn: Object.assign(new SignIn(page, onDone, ""), { needsRole: true }), wasRefused } });
+}
 
 /** A member with a voting code may have no mailbox. */
 async function askWho() {
@@ -82,13 +114,14 @@ async function take(file) {
 
 /** Checks the other elections too. */
 function widen() {
-  state.only = "";
+  Object.assign(state, { only: "", isNarrowed: false });
   return state.fromFile ? audit("record", { file: state.record }, state.fromFile) : everything();
 }
 
 async function look(file) {
   const { ballot, problem, isSkipped } = await auditor.ask("receipt", file);
-  if (isSkipped) return widen();
+  const mayBeWithheld = ballot?.election === "" && state.isNarrowed && !state.fromFile;
+  if (isSkipped || mayBeWithheld) return widen();
   change({ ballot: ballot ?? { found: problem === "receipt" ? "unread" : "other", title: "" }, receipt: null });
 }
 
@@ -126,7 +159,7 @@ function running() {
 
 function outcome({ report, elections, meetings, hasSkipped, seconds, problem, detail, refusal }) {
   if (isOutsider(refusal)) {
-    const text = refusal === "MembersOnly" ? t("refused.MembersOnly") : t("check.members");
+    const text = t(refusal === "NotAReader" ? "refused.NotAReader" : "check.members");
     return html`${notice({ text })}${signIn?.view()}`;
   }
   if (!report) {
@@ -151,6 +184,7 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
   });
   return html`
     ${report.passed ? headline : explained(report)}
+    ${report.unproven && !report.first ? adminOffer() : nothing}
     ${report.recoveries.map(recoveryNotice)}
     ${report.passed && report.forks ? notice({ text: t("check.forked") }) : nothing}
     ${state.ballot ? ballotNotice(state.ballot) : nothing}
@@ -161,12 +195,27 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
     ${report.skipped ? html`<p class="soft">${t("check.skipped.newer")}</p>` : nothing}
     ${report.skipped_kinds ? html`<p class="soft">${t("check.skipped.kinds", { kinds: report.skipped_kinds.map(({ kind }) => kind).join(", ") })}</p>` : nothing}
     ${hasSkipped ? html`<p class="soft">${t("check.skipped")}</p><p>${button(t("check.others"), { onClick: widen })}</p>` : nothing}
+    ${report.withheld ? extractNote(report, hasSkipped) : nothing}
     <details><summary>${t("check.details")}</summary>
       <p class="small">${took} ${t("check.compare")}</p>
       <dl><dt>${t("check.genesis")}</dt><dd><code>${report.genesis}</code></dd><dt>${t("check.root")}</dt><dd><code>${report.root}</code></dd></dl>
       <p><a href="/log/">${t("check.servers")}</a></p>
     </details>
   `;
+}
+
+/** Says that an extract was checked, and offers more of the log. */
+const extractNote = ({ withheld, unproven }, hasSkipped) => html`
+  <p class="soft">${t("check.extract", { number: withheld })}</p>
+  ${state.isNarrowed && !state.fromFile && !hasSkipped ? html`<p>${button(t("check.widen"), { onClick: widen })}</p>` : nothing}
+  ${unproven || (state.isNarrowed && !state.fromFile) ? nothing : adminOffer()}
+`;
+
+function adminOffer() {
+  if (!state.adminEntrance) return html`<p>${button(t("check.admin"), { onClick: wholeLog })}</p>`;
+  const { signIn, wasRefused } = state.adminEntrance;
+  const refusal = wasRefused && signIn.asksAddress ? notice({ kind: "warn", text: t("refused.403") }) : nothing;
+  return html`<div class="card"><h2>${t("check.admin")}</h2>${refusal}${signIn.view()}</div>`;
 }
 
 const KINDS = { counted: "good", published: "good", recorded: "good", missing: "bad", other: "bad", unread: "warn" };
@@ -200,7 +249,7 @@ const page = await openPage({
 const auditor = new Auditor((told) => change({ progress: told }));
 // Whom to ask is shown only to those who may see the election.
 const about = (path) => api.get(path).catch(() => null);
-about("/api/ledger/export/size").then((size) => size && change({ megabytes: Math.ceil(size.bytes / 1e5) / 10 }));
+about(ledgerPath("export/size")).then((size) => size && change({ megabytes: Math.ceil(size.bytes / 1e5) / 10 }));
 const id = encodeURIComponent(wanted);
 const election = wanted && ((await about(`/api/elections/${id}`)) ?? (await about(`/api/meetings/${id}/status`)));
 if (election) {

@@ -30,7 +30,7 @@ export function levelList(report, step = "", levels = LEVELS) {
   const stateOf = (level, at) => {
     if (hasLostEntries && UNDER_WAY.read.includes(level)) return "failed"; // It is neither complete nor unchanged.
     if (report?.levels[level] === "fail") return "failed";
-    if (level === "structure" && report?.recoveries?.length) return "unknown"; // No check can tell what was lost.
+    if (level === "structure" && (report?.recoveries?.length || report?.unproven)) return "unknown"; // Entries may be missing.
     if (report)
       return report.levels[level] === "pass" && (!isDamaged || UNDER_WAY.read.includes(level)) ? "passed" : "waiting";
     return active.includes(level) ? "active" : at < reached ? "read" : "waiting";
@@ -47,8 +47,14 @@ const place = ({ level, index, led_by: node }) =>
   node && !["structure", "chain"].includes(level) ? t("check.entry.by", { index, node }) : t("check.entry", { index });
 
 /** The first failure in plain words, what to do, and the findings for who can read them. */
-export function explained({ first, findings, newer }) {
+export function explained({ first, findings, newer, unproven }) {
   if (newer) return notice({ kind: "warn", text: t("check.newer") });
+  if (!first)
+    return notice({
+      kind: "warn",
+      title: t("check.incomplete"),
+      text: t("check.incomplete.about", { number: unproven }),
+    });
   const line = (finding) =>
     html`<li><code>${finding.level} ${finding.name}</code> ${place(finding)}: ${finding.detail}</li>`;
   const details = html`<details><summary>${t("failed.details", { count: findings.length })}</summary><div class="findings"><ul>${findings.slice(0, MOST_SHOWN).map(line)}</ul></div></details>`;

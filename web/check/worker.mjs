@@ -2,7 +2,7 @@
 
 import { inBatches, piecesOf } from "../lib/audit/batches.mjs";
 import { findBallot, NoReceipt, readReceiptFile } from "../lib/audit/lookup.mjs";
-import { auditAll } from "../lib/audit/run.mjs";
+import { auditAll, NoSuchElection } from "../lib/audit/run.mjs";
 import { failTransfer, send, timeLimit } from "../lib/client/nodes.mjs";
 import { ExportError } from "../lib/format/export.mjs";
 import { workerPool } from "../lib/parallel/worker-pool.mjs";
@@ -33,7 +33,7 @@ function tell(step, done, total) {
 
 const TASKS = {
   /** Downloads the record from the first node that gives it, and audits it. */
-  nodes: async ({ nodes, token, only }) => check(await download(nodes, token), only),
+  nodes: async ({ nodes, path, token, only }) => check(await download(nodes, path, token), only),
   /** Audits a record that the reader has. */
   record: ({ file, only }) => check(file, only),
   /** Looks for the ballot of a receipt in the record that was audited. */
@@ -43,9 +43,9 @@ const TASKS = {
   },
 };
 
-async function download(nodes, token) {
+async function download(nodes, path, token) {
   const headers = token ? { Authorization: `Bearer ${token}` } : {};
-  const response = await send(nodes, "/api/ledger/export", { headers, signal: timeLimit(PATIENCE_MS) });
+  const response = await send(nodes, path, { headers, signal: timeLimit(PATIENCE_MS) });
   const reader = response.body.getReader();
   const next = () => reader.read().catch(failTransfer);
   const parts = [];
@@ -82,14 +82,12 @@ async function check(file, only = "", related = null) {
   };
 }
 
-const problemOf = (error) =>
-  error instanceof ExportError
-    ? "record"
-    : error instanceof NoReceipt
-      ? "receipt"
-      : error.name === "NoAnswer"
-        ? "unanswered"
-        : "";
+function problemOf(error) {
+  if (error instanceof ExportError) return "record";
+  if (error instanceof NoReceipt) return "receipt";
+  if (error instanceof NoSuchElection) return "withheld";
+  return error.name === "NoAnswer" ? "unanswered" : "";
+}
 
 addEventListener("message", async ({ data: { task, input } }) => {
   try {

@@ -2,7 +2,7 @@
 // The ledger as it grows, and the servers that keep it. /log/#ID is the timeline of one election, and
 // #ID/CHOICE or #/CHOICE shows only some of the events.
 
-import { api, explain, isSignedOut, Refused } from "../ui/api.mjs";
+import { api, explain, isSignedOut, isStranger, Refused } from "../ui/api.mjs";
 import { CodeSignIn, WORDS } from "../ui/code-signin.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
 import { openConsolePage } from "../ui/console-page.mjs";
@@ -28,6 +28,7 @@ const state = {
   title: "",
   choice: readChoice(choiceInAddress),
   wantsSignIn: false,
+  isForMembers: false,
   chain: /** @type {Chain | null} */ (null),
   nodes: [{ number: 1, url: location.origin }],
   servers: /** @type {import("./cluster.mjs").Server[]} */ ([]),
@@ -50,7 +51,8 @@ async function showEvents() {
   state.chain = new Chain(timeline, verifier, updateSoon);
   state.wantsSignIn = false;
   await timeline.loadEarlier();
-  if (!election || timeline.error) return;
+  if (isStranger(timeline.error)) signIn = newSignIn();
+  if (!election || timeline.error) return updateSoon();
   const shown = await api.get(/** @type {const} */ (`/api/elections/${election}`)).catch(() => null);
   state.title = shown?.title ?? ""; // Not everybody may see it.
   page.update();
@@ -77,7 +79,8 @@ async function repeatWhileVisible(look) {
 }
 
 async function findNodes() {
-  const { nodes } = await api.get("/api/nodes");
+  const { nodes, members_only: isForMembers } = await api.get("/api/nodes");
+  state.isForMembers = Boolean(isForMembers);
   if (nodes.length) state.nodes = nodes;
 }
 
@@ -119,7 +122,7 @@ const electionHeading = () => html`
 function eventsSection(chain) {
   const { error, isLoading, isPaused } = chain.timeline;
   const refusal = error instanceof Refused ? error.refusal : "";
-  if (refusal === "MembersOnly") return signInSection(explain(error).text);
+  if (isStranger(error)) return signInSection(explain(error).text);
   if (isSignedOut(error)) return signInSection(t("log.members"));
   if (election && (refusal === "UnknownElection" || refusal === "BadParameter")) {
     return notice({ kind: "warn", text: t("log.timeline.unknown") });
@@ -136,6 +139,7 @@ function eventsSection(chain) {
         ${linkButton(isPaused ? resume : t("log.pause"), () => chain.togglePause())}
         ${kindChooser()}
       </div>
+      ${isExtract() ? html`<p class="soft small">${t("log.extract")}</p>` : nothing}
       ${rows.length ? chain.view(rows) : html`<p class="card">${t(isLoading ? "log.loading" : "log.empty")}</p>`}
       <div class="actions">
         ${hasEarlier ? button(t("log.earlier"), { busy: isLoading, onClick: () => chain.timeline.loadEarlier() }) : nothing}
@@ -148,6 +152,8 @@ function eventsSection(chain) {
     </section>
   `;
 }
+
+const isExtract = () => !election && state.isForMembers && !api.user?.roles.includes("admin");
 
 function kindChooser() {
   const choose = (/** @type {{target: HTMLSelectElement}} */ { target }) => {
@@ -190,7 +196,8 @@ const page = await openConsolePage({
   wide: true,
   view,
 });
-const signIn = new CodeSignIn(page, showEvents, { mail: new SignIn(page, showEvents) });
+const newSignIn = () => new CodeSignIn(page, showEvents, { mail: new SignIn(page, showEvents) });
+let signIn = newSignIn();
 addEventListener("hashchange", () => location.reload());
 
 // Without the list of nodes, the page shows the one that served it.

@@ -1,7 +1,7 @@
 // @ts-check
 // Verifies listed events from their raw entries: the hash, the inclusion in a checkpoint, and the nodes' signatures.
 
-import { meaningOf } from "../lib/audit/events.mjs";
+import { KINDS, meaningOf } from "../lib/audit/events.mjs";
 import { NoAnswer, Refused, UnconfirmedRecovery } from "../lib/client/nodes.mjs";
 import { demand, read } from "../lib/client/reader.mjs";
 import { memoryStore } from "../lib/client/store.mjs";
@@ -65,6 +65,8 @@ export class Verifier {
     const proof = shown.proof.map(unbase64url);
     demand(isIncluded(entry.leaf, event.index - 1, size, proof, root), "the entry is not in the signed log");
     const fields = shownFields(entry);
+    const isVoid = entry.labels.length > 0 && !fields && Object.hasOwn(KINDS, entry.kind);
+    demand(event.void || !isVoid, "the entry is void, and is not listed so");
     const named = fields?.find(({ name }) => name === "election")?.value;
     demand(!election || !fields || named === election, "the entry belongs to another election");
     return { state: "verified", proof: { size, steps: proof.length, signers, servers }, fields };

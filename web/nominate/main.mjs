@@ -97,7 +97,7 @@ function view() {
   }
   const form = signIn ? null : member?.formView();
   if (form) return form;
-  const forOutsiders = signIn?.asksAddress && !problem ? t("refused.MembersOnly") : nothing;
+  const forOutsiders = signIn?.asksAddress && !problem ? t("signin.members") : nothing;
   return html`
     <h1>${t("nominate.title")}</h1>
     <p class="lead">${shown.version ? asWritten(shown.title) : forOutsiders}</p>

@@ -16,6 +16,8 @@ const isThisComputer = ["127.0.0.1", "localhost", "[::1]"].includes(location.hos
 /** Put `signIn.view()` where your page asks who somebody is; it gives two screens, one after the other. */
 export class SignIn extends Work {
   email = "";
+  /** Whether the login is to have its roles. */
+  needsRole = needsRole;
   #challenge = "";
   #code = "";
   #password = "";
@@ -159,7 +161,7 @@ export class SignIn extends Work {
   async #enter() {
     if (![6, 12].includes(this.#digits.length)) throw new Refused({ refusal: "WrongCode" });
     if (this.#first && !(await this.#reset())) return;
-    this.#user ??= needsRole
+    this.#user ??= this.needsRole
       ? await api.enter(this.#challenge, this.#digits, this.#password)
       : await api.enterToVote(this.#challenge, this.#digits);
     await this.onDone(this.#user);

@@ -34,7 +34,7 @@ function welcome(booth, { signIn }) {
     ${name ? html`<p class="soft">${parts("vote.by", { name: asWritten(name) })}</p>` : nothing}
     ${description ? html`<div class="intro">${prose(description)}</div>` : nothing}
     ${closes && status === "open" ? html`<p>${t("vote.until", { time: moment(closes, booth.shown) })}</p>` : nothing}
-    ${signIn.asksAddress ? html`<p>${t(booth.wantsCount ? "refused.MembersOnly" : "vote.begin")}</p>` : nothing}
+    ${signIn.asksAddress ? html`<p>${t(booth.wantsCount ? "signin.members" : "vote.begin")}</p>` : nothing}
   `;
   return html`<h1><bdi>${title}</bdi></h1>${signIn.isWaiting ? nothing : facts}${signInProblem(booth.problem)}
     <div class="card">${signIn.view()}</div>`;

@@ -100,7 +100,7 @@ async def test_a_member_signs_in_to_see_the_ballot_and_to_check_the_result(club:
             await expect(projector.locator(".wall h1")).to_contain_text("General meeting")
         async with device(chromium, "phone", f"{url}/check/#{b64(election)}") as page:
             await page.get_by_role("button", name="Check everything").click()
-            await expect(page.get_by_text("only to members")).to_be_visible()
+            await expect(page.get_by_text("own people can read")).to_be_visible()
             await sign_in(page, club, voter.account.email)
             await expect(page.locator(".levels .passed")).to_have_count(5)
         async with device(chromium, "phone", f"{url}/log/#{b64(election)}") as page:

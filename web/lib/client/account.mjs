@@ -352,7 +352,7 @@ export const isSignedOut = (error) =>
 export const isStranger = (error) => error?.refusal === "NotAReader";
 
 /** Whether only another sign-in can help: nobody is signed in, or this login may not read the vote or the log. */
-export const isOutsider = (error) => isSignedOut(error) || isStranger(error) || error?.refusal === "MembersOnly";
+export const isOutsider = (error) => isSignedOut(error) || isStranger(error);
 
 /**
  * The status of the election or meeting at `path`. Unless it is published, outsiders get only what a sign-in needs.

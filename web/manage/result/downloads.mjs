@@ -1,6 +1,7 @@
 // @ts-check
-// The dialog with a result's files: its figures, a picture of each question, and the ballots.
+// The dialog with a result's files: its figures, a picture of each question, the ballots, and for admins the whole log.
 
+import { timeLimit } from "../../lib/client/nodes.mjs";
 import { paperStatements } from "../../lib/statements/count.mjs";
 import { api } from "../../ui/api.mjs";
 import { BallotFiles } from "../../ui/ballot-files.mjs";
@@ -10,12 +11,14 @@ import { storiesOf } from "../../ui/charts.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { saveFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { html } from "../../ui/page.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../parts/component.mjs";
 import { Dialog } from "../parts/dialog.mjs";
 import { resultSheet } from "./files.mjs";
 
 /** @typedef {import("#api").Schemas["ResultsView"]} Results */
+
+const EXPORT_MS = 3_600_000;
 
 export class Downloads extends Component {
   dialog = new Dialog(this.desk, "downloads");
@@ -39,6 +42,18 @@ export class Downloads extends Component {
       <div id="pictures">${storiesOf(results).map((story, number) => pictureLine(results, story, number))}</div>
       <h3>${t("decision.ballots")}</h3>
       <div id="ballot-files">${this.#ballotFiles.lines(id, results.questions)}</div>
+      ${api.user?.roles.includes("admin") ? this.#wholeLog() : nothing}
+    `;
+  }
+
+  #wholeLog() {
+    const save = async () => {
+      const response = await api.ask("GET", "/api/ledger/export", undefined, {}, { signal: timeLimit(EXPORT_MS) });
+      saveFile(`${location.hostname}.ballots`, await response.blob(), "application/octet-stream");
+    };
+    return html`
+      <div class="actions">${button(t("results.record"), { onClick: () => this.desk.try(save) })}</div>
+      <p class="hint">${t("results.record.hint")}</p>
     `;
   }
 
