@@ -197,16 +197,16 @@ async def collect(events, count):
 
 def test_a_script_audits_and_follows_its_own_elections(server, tmp_path):
     address = scripting.new_address(server)
-    with scripting.organiser(server) as club:
-        election = scripting.open_lunch(club, [address])
-        scripting.open_lunch(club, [scripting.new_address(server)])
-        with scripting.member(server, address, tmp_path / "wallet") as member:
-            member.vote(election, ["Apple"])
-            outcomes = scripting.audited_results(club, election).outcomes
-            assert member.audit(election) == outcomes
-            openings = member.events(kinds=["ElectionOpened"], follow=False)
-            assert [event.fields["election"] for event in openings] == [election.id]
-            assert "TallyPublished" in [event.kind for event in member.events(election=election, follow=False)]
+    club = scripting.organiser(server)
+    election = scripting.open_lunch(club, [address])
+    scripting.open_lunch(club, [scripting.new_address(server)])
+    member = scripting.member(server, address, tmp_path / "wallet")
+    member.vote(election, ["Apple"])
+    outcomes = scripting.audited_results(club, election).outcomes
+    assert member.audit(election) == outcomes
+    openings = member.events(kinds=["ElectionOpened"], follow=False)
+    assert [event.fields["election"] for event in openings] == [election.id]
+    assert "TallyPublished" in [event.kind for event in member.events(election=election, follow=False)]
 
 
 async def test_an_erasure_and_a_restore_raise_no_false_alarm(server, committee):

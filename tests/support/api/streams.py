@@ -12,7 +12,7 @@ from tests.support.town import Town
 
 async def stream(town: Town, path: str, account: Account) -> AsyncIterator[tuple[str, Any]]:
     """(name, data) of server-sent events until the server ends the stream."""
-    headers = {"Authorization": f"Bearer {account.api.bearer}"}
+    headers = {"Authorization": f"Bearer {account.api.bearer}", "Accept": "text/event-stream"}
     async with (
         aiohttp.ClientSession() as session,
         session.get(town.cluster.nodes[0].url + path, headers=headers) as told,
