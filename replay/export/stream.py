@@ -62,6 +62,8 @@ async def stream_export(
     while first <= size:
         async with connect() as connection:
             rows = await _page(connection, first, size)
+        if not rows:
+            return  # The database has lost them. Without the last record, every reader sees that.
         first += len(rows)
         if piece := b"".join(map(pack, select([record for row in rows for record in _records(*row)]))):
             yield piece

@@ -11,6 +11,7 @@ from tests.support import node
 from tests.support.attacks import INSIDER
 from tests.support.attacks.forks import FORK_ATTACKS
 from tests.support.attacks.members import MEMBERS
+from tests.support.attacks.pauses import PAUSE_ATTACKS
 from tests.support.auditing import audited, found
 from tests.support.both_audits import told
 from tests.support.exporting import as_bytes
@@ -24,8 +25,11 @@ pytestmark = pytest.mark.slow
 LOGS = {"election": trustee_election_log, "meeting": meeting_log, "runoff": runoff_log}
 ONLY_IN_THE_FULL_LOG = {
     "a registrar's key serves a second election",
+    "two elections are opened with the same keys of the nodes",
+    "a field that nobody reads is nested too deeply",
+    "a field that nobody reads has a million items",
 }
-"""What the manual says that an extract cannot show."""
+"""An extract cannot show a key that another election uses too, or what is wrong with an entry about an account."""
 
 
 @pytest.fixture(scope="module")
@@ -81,7 +85,7 @@ def test_an_entry_without_its_label_counts_and_cannot_be_hidden(both_audits, mak
 def test_the_readers_of_a_forged_election_find_the_forgery_in_their_extract(both_audits, log, name):
     attack = INSIDER[name]
     records = attack.make(log)
-    if name not in MEMBERS | FORK_ATTACKS:  # These sign roots and hashes of the log as it was.
+    if name not in MEMBERS | FORK_ATTACKS | PAUSE_ATTACKS:  # These name roots and hashes of the log as it was.
         with suppress(EntryError):
             records = with_labels(records)
     try:

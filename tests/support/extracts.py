@@ -2,6 +2,7 @@
 
 from hashlib import sha256
 
+from ballot.client.account import Account
 from ballot.ledger.decision import NewEvent
 from ballot.ledger.format import rsa
 from ballot.ledger.format.checkpoint import Checkpoint, latest_cosignature_s
@@ -14,6 +15,7 @@ from ballot.schemes.blind.voting.trustee import release_message
 from ballot.voting.extracts import Extract, labelled, labels_for
 from ballot.voting.labels import label_of
 from ballot.voting.readable import named_election
+from tests.support.town import Town
 from tests.support.waiting import until
 from tests.world.keys import trustee_key
 from tests.world.log import ORIGIN, STEP_US, Draft, Log, sign
@@ -102,7 +104,7 @@ def beside_another(log, draft=FOREIGN_DRAFT):
     return Log([*log.drafts, draft]).records()
 
 
-async def download_extract(town, account, election=""):
+async def download_extract(town: Town, account: Account | None, election: str = "") -> bytes:
     """Downloads what this account gets, once it has all that is committed."""
     await town.all_applied()
     index = town.organiser_account.api.index

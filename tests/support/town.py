@@ -40,7 +40,7 @@ from ballot.mail.letter import LANGUAGES, _subject
 from ballot.node.config import read_settings
 from ballot.replay.audit.report import Report
 from ballot.replay.audit.run import audit
-from ballot.replay.export.records import EntryRecord, read_export
+from ballot.replay.export.records import read_export
 from ballot.replay.rebuild.memory import entries_of
 from ballot.schemes.blind.client.ballot import seal_ballot
 from ballot.voting.definitions.question import Question
@@ -326,7 +326,7 @@ class Town:
         wanted = index or self.organiser_account.api.index
 
         def covers(reply: Reply) -> None:
-            if sum(isinstance(one, EntryRecord) for one in read_export(io.BytesIO(reply.body))) < wanted:
+            if [*read_export(io.BytesIO(reply.body))][-1].count < wanted:
                 raise NoAnswer(f"no majority has signed for entry {wanted} yet")
 
         public = Public(self.line)

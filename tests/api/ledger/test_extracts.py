@@ -205,7 +205,7 @@ def test_a_script_audits_and_follows_its_own_elections(server, tmp_path):
     outcomes = scripting.audited_results(club, election).outcomes
     assert member.audit(election) == outcomes
     openings = member.events(kinds=["ElectionOpened"], follow=False)
-    assert [event.fields["election"] for event in openings] == [election.id]
+    assert [event.fields["election"] for event in openings] == [election]
     assert "TallyPublished" in [event.kind for event in member.events(election=election, follow=False)]
 
 
