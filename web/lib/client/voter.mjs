@@ -74,7 +74,7 @@ export class BaseVoter {
     const data = /** @type {Uint8Array} */ (unbase64url(shown.definition));
     const eid = frameHash("election", data);
     // A key shown to one voter alone would give that voter's ballot away.
-    const entry = /** @type {any} */ (await this.log.entry(shown.opened_at));
+    const entry = /** @type {any} */ (await this.log.entry(Number(shown.opened_at)));
     const fields = unpack(entry.publicPart, { textKeys: true });
     const isOurs = entry.kind === "ElectionOpened" && equal(fields.get("election"), unbase64url(id));
     demand(isOurs, "another election was opened");
