@@ -1,5 +1,6 @@
 """The programs of trustees and voters against nodes that withhold entries, or give them wrong labels."""
 
+import re
 from unittest.mock import patch
 
 import pytest
@@ -10,6 +11,7 @@ from ballot.client.trust import Untrusted
 from ballot.client.voter import NotReady
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64
+from ballot.ledger.format.entry import seal
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.schemes.mixnet.client.trustee import MixTrustee
 from ballot.voting.definitions.definition import election_id
@@ -18,6 +20,7 @@ from tests.support.extracts import FOREIGN, FOREIGN_DRAFT
 from tests.world.cluster import ANSWERS, MemoryCluster, MemoryLine, Scene, TrusteeCluster, TrusteeLine
 from tests.world.election import ELECTION
 from tests.world.keys import long_key
+from tests.world.log import Draft
 from tests.world.mixnet import MixVote
 
 KEY = long_key(4)
@@ -158,3 +161,40 @@ async def test_a_receipt_counts_only_with_the_label_of_its_election(election):
     else:
         with pytest.raises(Untrusted, match="label"):
             await scene.voter.accept(trusted, answer)
+
+
+class PagedLine(MemoryLine):
+    """Its nodes have 300 entries, and show seven at a time, wherever the caller wants them to end."""
+
+    def __init__(self):
+        super().__init__(MemoryCluster())
+        self.cluster.extend(Draft("Note", {"number": number}) for number in range(299))
+
+    def _answer(self, method, path, body):
+        path = re.sub(r"from=(\d+)&to=\d+", lambda match: f"from={match[1]}&to={int(match[1]) + 6}", path)
+        return super()._answer(method, path, body)
+
+
+async def test_a_range_is_read_exactly_however_long_the_pages_are():
+    line = PagedLine()
+    entries = line.cluster.entries
+    assert [entry async for entry in entries_after(line.log(), entries[270], 300)] == entries[271:]
+    assert await Cursor(260).read(line.log(), 262) == entries[259:262]
+
+
+@pytest.mark.parametrize("index", [2, 4])
+async def test_a_signed_entry_that_names_another_place_is_not_believed(index):
+    cluster = MemoryCluster()
+    before = cluster.append("Note", {})
+    cluster.take(seal(prev_hash=before.hash, index=index, term=1, time_us=1, kind="Note", public=b"\x80"))
+    with pytest.raises(Untrusted, match="does not follow"):
+        await Cursor(2).read(MemoryLine(cluster).log(), 3)
+
+
+async def test_a_path_of_the_wrong_length_is_refused():
+    line = PagedLine()
+    log = line.log()
+    await log.checkpoint(300)
+    line.spoil = {"proof": []}
+    with pytest.raises(Untrusted, match="wrong length"):
+        await Cursor(4).read(log, 9)

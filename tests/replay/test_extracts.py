@@ -160,6 +160,13 @@ def test_it_keeps_only_the_checkpoints_beside_its_entries_and_the_last():
     assert checkpoint_sizes(extract_of(log.records(), FOREIGN)) == [4, 16, 20, 32]
 
 
+def test_a_garbled_checkpoint_among_foreign_entries_is_left_out_like_any_other():
+    records = labelled_log([*founded(), *[ACCOUNT] * 14]).records()
+    place = next(place for place, record in enumerate(records) if checkpoint_sizes([record]) == [8])
+    records[place] = CheckpointRecord(b"garbage")
+    assert checkpoint_sizes(extract_of(records, FOREIGN)) == [4, 16]
+
+
 def test_it_keeps_the_checkpoint_that_explains_why_later_entries_are_dated_ahead():
     log = labelled_log([*founded(), *[ACCOUNT] * 6])
     log.late_us = 10_000 * STEP_US
