@@ -19,7 +19,7 @@ FAULTY = 1
 NO_ANSWER = 3
 NO_LABELS = (
     "Labels have not begun, so a member's audit is incomplete. They begin once all nodes are upgraded and no election "
-    "is open or being counted, or with `ballot operator begin-labels`."
+    "or meeting is under way, or with `ballot operator begin-labels`."
 )
 
 

@@ -149,7 +149,7 @@ class Labels(Routes):
         """Begin the labels in an upgraded log now.
 
         Only an election that is drafted afterwards has an extract that is proven complete. The nodes begin by
-        themselves once no election is open or being counted. Until then, a voting page that was loaded before the
+        themselves once no election or meeting is under way. Until then, a voting page that was loaded before the
         upgrade could not verify its receipt.
         """
         await self._record(BeginLabels())

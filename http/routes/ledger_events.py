@@ -72,9 +72,14 @@ class Events(Routes):
         first = await self._first(from_ or 1, req.get_header("Last-Event-ID") if is_stream else None)
         if not is_stream:
             return await self._ask(views.page_from, selection, first, await views.last_listed(self._services))
+
+        async def select_again() -> views.Selection:
+            await self._services.access.admit(req)  # Her roles may have changed.
+            return await select()
+
         hold(req, self._listeners.place(user))
         resp.content_type = EVENT_STREAM
-        send_events(resp, self._services.streams.while_admitted(req, self._feed.subscribe(req, select, first)))
+        send_events(resp, self._services.streams.while_admitted(req, self._feed.subscribe(req, select_again, first)))
         return None
 
     @route("GET /api/ledger/events/{index:int}", "guest", "NotAReader", current=False, large=True, by_trustee_link=True)

@@ -7,6 +7,7 @@ from time import monotonic
 from falcon.asgi import Request, SSEvent
 
 from ...projections import event_index
+from ...voting.scheme import vote_kinds
 from ..plumbing.parse import encode
 from ..plumbing.sse import HEARTBEAT_S, LASTS_S, RETRY_MS, moments, stopping_of
 from ..services import Services
@@ -14,6 +15,8 @@ from .ledger_events import LedgerEvents, Selection, page_from
 
 TICK_S = 0.5
 """All subscribers of a worker look for new events together, this often."""
+ROUTINE_KINDS = frozenset({*vote_kinds(), "MailClaimed", "MailReported", "UserRegistered"})
+"""They come in crowds, and change nobody's elections."""
 
 
 class Feed:
@@ -24,6 +27,7 @@ class Feed:
         self._looking = asyncio.Lock()
         self._looked_at = float("-inf")
         self._last = 0
+        self._changed_at = 0  # The newest entry that may have changed what somebody reads.
         self._has_leader = True
         self._readings: dict[tuple[Selection, int], asyncio.Task[LedgerEvents]] = {}
 
@@ -34,13 +38,17 @@ class Feed:
 
         `select` says what the subscriber may see now, or raises Refused.
         """
+        selected_at, selection = self._changed_at, await select()
         spoke_at = monotonic()
         ends_at = spoke_at + LASTS_S
         yield SSEvent(comment="connected", retry=RETRY_MS)
         async for _ in moments(req, TICK_S):
             await self._look()
             while position <= self._last and monotonic() < ends_at and not stopping_of(req).is_set():
-                page = await self._read(await select(), position)
+                if selected_at != self._changed_at:
+                    selected_at, selection = self._changed_at, await select()
+                    continue  # The log may have changed again meanwhile.
+                page = await self._read(selection, position)
                 for event in page.events:
                     yield SSEvent(data=encode(event), event_id=str(event.index))
                     spoke_at = monotonic()
@@ -49,7 +57,6 @@ class Feed:
             if not self._has_leader:
                 return
             if monotonic() > spoke_at + HEARTBEAT_S:
-                await select()
                 yield SSEvent(comment="still here")
                 spoke_at = monotonic()
 
@@ -63,7 +70,9 @@ class Feed:
             services.position.require_member()
             status = await services.deps.ledger.status()
             if status.checkpoint != self._last:
-                self._last = min(status.checkpoint, await services.peek(event_index.last_indexed))
+                newest = await services.peek(event_index.newest_by_kind)
+                self._last = min(status.checkpoint, max(newest.values(), default=0))
+                self._changed_at = max((newest[kind] for kind in newest.keys() - ROUTINE_KINDS), default=0)
                 services.position.note(self._last)  # No event is sent before its effect on access is known.
             self._has_leader = bool(status.leader)
             self._looked_at = monotonic()

@@ -11,11 +11,13 @@ from .duty import DueWork, Duty
 _DUE = """
 select ''::bytea as election
 where not exists (select from labelling)
-  and not exists (select from elections where status in ('open', 'closed', 'published'))"""
+  and not exists (select from elections where status in ('open', 'closed', 'published'))
+  and not exists (select from meetings
+                  where began_us > 0 and coalesce(ended_us, 0) = 0 and coalesce(adjourned_us, 0) = 0)"""
 
 
 class Labelling(Duty[DueWork]):
-    """It waits until every node runs a version with labels, and no election is open or being counted."""
+    """It waits until every node is upgraded, no election is open or being counted, and no meeting sits."""
 
     name = "labelling"
     row = DueWork

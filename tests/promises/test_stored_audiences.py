@@ -1,6 +1,7 @@
 """An upgrade closes the elections of `stored_audiences.py` to all but their own people, who can finish them."""
 
 import json
+from functools import partial
 
 import pytest
 
@@ -11,6 +12,7 @@ from tests.promises.stored_audiences import AUDIENCES, CHAIR, SERVERS, answers_t
 from tests.support.auditing import audited
 from tests.support.drafting import winners
 from tests.support.extracts import download_extract
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
@@ -36,9 +38,18 @@ async def test_each_audience_is_closed_until_it_is_published_again_and_its_elect
         await cases[f"{audience} draft"].open()
         for stage in ("open", "draft"):
             assert winners(await cases[f"{audience} {stage}"].count({"Ada": 5, "Bo": 2})) == [["Ada"]]
+    await cases.town.settled()
+    for audience in AUDIENCES:
+        assert not await have_labels_begun(cases.town), "a member's page may be older than the upgrade"
         vote = cases[f"{audience} meeting vote"]
         await cases.committee.ask("POST", f"/meetings/{vote.meeting}/end", {})
         assert winners(await vote.results()) == [["Bo"]]
+    await until(partial(have_labels_begun, cases.town))
+
+
+async def have_labels_begun(town):
+    answer = await town.ask("GET", "/api/ledger/events?kind=LabelsBegan", town.organiser_account)
+    return bool(answer.json["events"])
 
 
 @pytest.mark.parametrize("server", ["members"])

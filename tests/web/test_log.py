@@ -1,20 +1,17 @@
 """What the page believes of the log, shown by nodes that change, lie or forget. It runs in Node.js here."""
 
-import asyncio
-import json
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
-from aiohttp import web
 
 from ballot.keys.make import dump_genesis
 from ballot.ledger.format.base64url import b64
 from tests.support import node
 from tests.support.changed_members import BODY, deceive, receipt, replace_all
-from tests.web.serve import listening
-from tests.world.cluster import MemoryCluster, MemoryLine, TrusteeCluster
+from tests.web.memory_nodes import run_page
+from tests.world.cluster import MemoryCluster, TrusteeCluster
 from tests.world.election import ELECTION
 from tests.world.keys import modulus
 
@@ -31,25 +28,6 @@ def shown(folder: Path, cluster: MemoryCluster, receipts: Sequence[bytes], genes
     pinned = genesis or dump_genesis(cluster.genesis)
     told = {"genesis": pinned.hex(), "body": BODY.hex(), "receipts": [one.hex() for one in receipts]}
     return run_page("log_receipts", folder, cluster, told | how)
-
-
-def run_page(script: str, folder: Path, cluster: MemoryCluster, told: dict[str, Any]) -> list[Any]:
-    file = folder / "told.json"
-    file.write_text(json.dumps(told))
-    line = MemoryLine(cluster)
-
-    behind = [{"entries": [], "last": 0, "next": None}]
-
-    async def answer(request: web.BaseRequest) -> web.Response:
-        if request.path.endswith("/members") and behind:  # At first the tables are a moment behind the checkpoint.
-            return web.json_response(behind.pop())
-        return web.Response(body=(await line.send(0, "GET", request.path_qs)).body)
-
-    async def run() -> list[Any]:
-        async with listening(answer) as url:
-            return await asyncio.to_thread(node.run, f"tests/web/{script}.mjs", url, file)
-
-    return asyncio.run(run())
 
 
 def test_it_believes_receipts_of_nodes_that_joined_since_the_genesis_and_remembers_them(

@@ -11,7 +11,7 @@ from ballot.voting.labels import label_of
 from tests.support import node
 from tests.support.exporting import as_bytes
 from tests.support.extracts import FOREIGN, FOREIGN_DRAFT, withholding
-from tests.web.test_log import run_page
+from tests.web.memory_nodes import run_page
 from tests.world.cluster import MemoryCluster
 from tests.world.election import ELECTION
 from tests.world.log import Log, founded

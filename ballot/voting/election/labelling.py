@@ -1,7 +1,7 @@
 """From when the leader writes labels (`voting/labels.py`): in a new log from its genesis, and else from `LabelsBegan`.
 
 Pages of a release without labels cannot verify a labelled receipt. So after an upgrade the leader waits until no
-election is open or being counted (`projections/jobs/labelling.py`), unless an admin decides otherwise.
+election or meeting is under way (`projections/jobs/labelling.py`), unless an admin decides otherwise.
 """
 
 from ...ledger.decision import Known

@@ -190,6 +190,19 @@ async def test_a_stream_begins_to_show_an_election_that_its_reader_joins(server,
         assert (await waiting)[-1]["fields"]["election"] == later.id
 
 
+async def test_a_stream_stops_showing_other_elections_once_its_reader_is_no_admin(server, committee, admin):
+    reader = committee.voters[0]
+    await server.cluster.grant(reader.email, "admin")
+    first = await committee.opened(contests=[CHAIR])
+    events = stream(server, f"/api/ledger/events?kind=ElectionOpened&from={(await first.get())['opened_at']}", reader)
+    async with asyncio.timeout(PATIENCE_S):
+        await anext(events)
+        await admin.api.ask("DELETE", f"/api/users/{(await reader.me())['id']}/roles/admin")
+        await (await Committee.of(server)).opened(contests=[CHAIR])
+        later = await committee.opened(contests=[CHAIR])
+        assert [event["fields"]["election"] for event in await collect(events, 1)] == [later.id]
+
+
 async def collect(events, count):
     async with aclosing(events):
         return [(await anext(events))[1] for _ in range(count)]

@@ -186,7 +186,7 @@ def test_every_post_that_appends_takes_an_idempotency_key_except_a_cast(operatio
 def test_only_answers_that_are_the_same_for_everybody_are_packed(app: Application) -> None:
     """BREACH: where a secret and another's text are packed together, the length tells of the secret."""
     packed = {operation.id for operation in app.described if operation.gzip}
-    assert packed == {"board", "entries", "members", "openapi", "results"}
+    assert packed == {"board", "members", "openapi", "results"}
 
 
 @pytest.mark.parametrize(
