@@ -47,7 +47,7 @@ class Stage:
         await self.town.cluster.grant(email, "organiser")
 
     async def audited(self) -> None:
-        """The audit in Python and the one in JavaScript find nothing in what anybody can download."""
+        """The audit in Python and the one in JavaScript find nothing in the whole log."""
         await self.town.all_applied()
         export, genesis = self.folder / "export", self.town.cluster.genesis.hash
         export.write_bytes(await self.town.export())

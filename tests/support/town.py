@@ -49,6 +49,7 @@ from tests.support.postgres import prepare_databases
 from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S, until
 from tests.world.keys import quick_ballot_key
+lazy from ballot.node.exporting import write_export  # Earlier releases use this module too.
 
 RENEWED_S = 300
 """So often the organiser logs in anew: all tests together may take longer than a login lasts."""
@@ -322,16 +323,32 @@ class Town:
         return len(set((await same_entry(self.line))[1])) == 1
 
     async def export(self, index: int = 0) -> bytes:
-        """As a reader gets it, once a majority has signed for entry `index`, or for all that the organiser has seen."""
+        """Returns the whole log, once a majority has signed for entry `index`, or for all that the organiser has seen.
+
+        It is downloaded if the server is public, and else exported as by its operator.
+        """
         wanted = index or self.organiser_account.api.index
 
         def covers(reply: Reply) -> None:
             if [*read_export(io.BytesIO(reply.body))][-1].count < wanted:
                 raise NoAnswer(f"no majority has signed for entry {wanted} yet")
 
-        public = Public(self.line)
-        public.member = self.organiser_account.api
-        return (await public.get("/api/ledger/export", check=covers, as_member=True)).body
+        try:
+            return (await Public(self.line).get("/api/ledger/export", check=covers)).body
+        except Refused as refused:
+            if refused.refusal != "NotAuthenticated":
+                raise
+        return await self._export_as_operator(wanted)
+
+    async def _export_as_operator(self, size: int) -> bytes:
+        async def attempt(place: int) -> bytes:
+            await self.line.send(place, "GET", "/api/ledger/checkpoint")  # A node that is down is passed over.
+            output = io.BytesIO()
+            if await write_export(self.cluster.nodes[place].settings, output) < size:
+                raise NoAnswer(f"no majority has signed for entry {size} yet")
+            return output.getvalue()
+
+        return await self.line.persist(attempt)
 
     async def entries(self, index: int = 0) -> list[Entry]:
         """The public log, as far as `export` waits for it."""
