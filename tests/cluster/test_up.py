@@ -15,6 +15,7 @@ import time
 import urllib.error
 import urllib.request
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -86,7 +87,10 @@ def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where
         assert "With --public, anybody can read the whole log" in printed
         assert check(tmp_path, f"http://{first[0]}") == ["audit: PASS", "same"]
         token = makes_the_first_organiser_once(printed)
-        children = [open_pidfd(pid) for pid in with_descendants(process.pid)[1:]]
+        children = []
+        for pid in with_descendants(process.pid)[1:]:
+            with suppress(ProcessLookupError):  # PostgreSQL has a process for each connection.
+                children.append(open_pidfd(pid))
         # Ledger process, gunicorn with a worker, PostgreSQL; Redis and the guard.
         assert len(children) >= 4 * NODES + 2
         process.kill()

@@ -31,7 +31,7 @@ def test_the_server_decides_who_downloads_the_log_and_the_audience_who_opens_the
           console.log(JSON.stringify({{ pages: readers.pagesSentence(), log: readers.logSentence() }}));
         }}
     """)
-    assert public["pages"] == for_members["pages"] == "Only voters and officials can open its pages."
+    assert public["pages"] == for_members["pages"] == "Only its voters, officials and admins can open its pages."
     assert public["log"].startswith("Anybody on the internet can download")
     assert for_members["log"] == ""
 

@@ -16,7 +16,7 @@ from tests.web.result import result_action
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
-UNPUBLISHED = "Only voters and officials can open its pages."
+UNPUBLISHED = "Only its voters, officials and admins can open its pages."
 BY_LINK = "Published: anybody with the link can read it."
 LOG = "Anybody on the internet can download"
 DIALOG = "dialog#readers[open]"

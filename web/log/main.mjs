@@ -51,7 +51,7 @@ async function showEvents() {
   state.chain = new Chain(timeline, verifier, updateSoon);
   state.wantsSignIn = false;
   await timeline.loadEarlier();
-  if (isStranger(timeline.error)) signIn = newSignIn();
+  signIn = newSignIn(); // A used form would still ask for its code.
   if (!election || timeline.error) return updateSoon();
   const shown = await api.get(/** @type {const} */ (`/api/elections/${election}`)).catch(() => null);
   state.title = shown?.title ?? ""; // Not everybody may see it.
