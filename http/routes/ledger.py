@@ -75,7 +75,7 @@ class Log(Routes):
         """
         return await checkpoint_note(self._services, witnessed=bool(witnessed))
 
-    @route("GET /api/ledger/entries", "reader", "NotAReader", current=False, large=True, etag=True)
+    @route("GET /api/ledger/entries", "reader", "NotAReader UnknownElection", current=False, large=True, etag=True)
     async def entries(
         self,
         req: Request,
@@ -194,7 +194,7 @@ class Export(Routes):
         self._sizes: dict[bytes, ExportSize] = {}
         self._measuring = asyncio.Lock()
 
-    @route("GET /api/ledger/export/size", "reader", "NotAReader", current=False)
+    @route("GET /api/ledger/export/size", "reader", "NotAReader UnknownElection", current=False)
     async def export_size(self, req: Request, election: Family = UNSET) -> ExportSize:
         """How large the caller's export is."""
         extract = await self._services.log_access.extract(req, election_in(election))
@@ -215,7 +215,7 @@ class Export(Routes):
     @route(
         "GET /api/ledger/export",
         "reader",
-        "NoCheckpoint BadRange Overloaded NotAReader",
+        "NoCheckpoint BadRange Overloaded NotAReader UnknownElection",
         answer=Media(OCTETS, "what `ballot replay audit` reads"),
         current=False,
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NoReturn
 
 from falcon.asgi import Request
 
@@ -13,7 +13,7 @@ from ...projections.elections.committee import COMMITTEE
 from ...projections.meetings import projector_links
 from ...voting.commands import Command
 from ...voting.leader.key_scope import RollCommand
-from ..plumbing.describe import ELECTION, MEETING, NOMINATIONS, Operation
+from ..plumbing.describe import MEETING, NOMINATIONS, Operation
 from ..plumbing.problems import Refused
 from .api_keys import PREFIX, current_key, read_key, require_allowed
 from .permissions import current_roles, for_login, is_in_force, is_reader, is_visible, known_election, meeting_row
@@ -102,16 +102,19 @@ class Access:
         return await self._peek(is_reader, self._services.private, election, req.context.sent_bearer)
 
     async def require_reader(self, req: Request, election: bytes) -> None:
-        """Raises Refused(NotAuthenticated, NotAReader) unless it `reads`. A draft stays unknown to a stranger."""
-        if await self.reads(req, election):
-            return
+        """Raises Refused(NotAuthenticated, NotAReader) unless it `reads`."""
+        if not await self.reads(req, election):
+            await self.refuse_outsider(req, election)
+
+    async def refuse_outsider(self, req: Request, election: bytes) -> NoReturn:
+        """Raises Refused(NotAuthenticated, NotAReader). A draft stays unknown to a stranger."""
         if req.context.bearer is None:
             raise Refused("NotAuthenticated", "only its own people can read this: sign in")
         path = req.context.operation.path
         if path.startswith(MEETING):
             await self._ask(meeting_row, election)
         row = await self._ask(known_election, election)
-        if path.startswith(ELECTION) and not (row.eid or row.is_meeting):
+        if not path.startswith(NOMINATIONS) and not (row.eid or row.is_meeting):
             raise Refused("UnknownElection", "there is no such election")
         raise Refused("NotAReader", "only its voters, committee and trustees can read this: try another address")
 

@@ -61,11 +61,8 @@ class LogAccess:
 
     async def require_reader(self, req: Request, election: bytes) -> None:
         """Raises Refused(NotAuthenticated, NotAReader) unless the caller gets this election's entries."""
-        if await self._reads(req, election):
-            return
-        if req.context.bearer is None:
-            raise Refused("NotAuthenticated", "only its own people can read this: sign in")
-        raise Refused("NotAReader", "only its voters, committee and trustees can read this: try another address")
+        if not await self._reads(req, election):
+            await self._services.access.refuse_outsider(req, election)
 
     async def _reads(self, req: Request, election: bytes) -> bool:
         return self._reads_all(req) or await self._peek(

@@ -25,6 +25,12 @@ class Labelling(Duty[DueWork]):
     def due(self) -> tuple[LiteralString, Sequence[Any]]:
         return _DUE, ()
 
+    async def run(self, shared_connection: Connection) -> None:
+        """Stays on the shared connection, because its work needs none."""
+        while True:
+            for work in await self._poll(shared_connection):
+                await self.serve(shared_connection, work)
+
     async def look(self, connection: Connection) -> Sequence[DueWork]:
         is_ready = self._node.core.role == LEADER and self._node.version.current >= BeginLabels.since
         return await super().look(connection) if is_ready else ()

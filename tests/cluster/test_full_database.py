@@ -16,6 +16,7 @@ from ballot.projections.engine.machine import ElectionMachine
 from ballot.projections.engine.scrub.record import load_record
 from ballot.projections.engine.upkeep import TableWatch
 from ballot.projections.jobs.duty import Duty
+from ballot.projections.jobs.labelling import Labelling
 from ballot.projections.scheme import node_schemes
 from ballot.schemes.mixnet.projections.work import CountSoFar, count_ballots
 from tests.support.town import running_town
@@ -67,8 +68,9 @@ async def test_the_workers_share_what_the_ledger_process_leaves_of_sixty(node, c
 
 
 def count_duties(base=Duty):
+    """Counts those that take a connection of their own."""
     subclasses = [subclass for subclass in base.__subclasses__() if subclass.__module__.startswith("ballot.")]
-    return sum(map(count_duties, subclasses)) or 1
+    return sum(map(count_duties, subclasses)) or int(base is not Labelling)
 
 
 def test_the_ledger_process_has_room_for_every_duty():

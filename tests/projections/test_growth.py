@@ -109,7 +109,7 @@ async def publish(connection: Connection) -> None:
 
 
 async def attest(connection: Connection) -> None:
-    await connection.execute(attesting._COMPLETE, (1, VOTERS, b"", 0))
+    await connection.execute(attesting._COMPLETE, (1, VOTERS, b""))
     await connection.execute(attesting._COMPARED, (TAGS[0], VOTERS + 1, TAGS[1], TAGS[1], TAGS[1]))
     await connection.execute(_SEEDS, (1, VOTERS))
 

@@ -8,6 +8,7 @@ import pytest
 from ballot import Refused, Untrusted
 from ballot.client.api import Connections
 from ballot.ledger.format.base64url import b64, unb64
+from ballot.voting.labels import ACCOUNT_KINDS
 from tests.support.drafting import contest
 from tests.support.in_process import InProcessCluster
 from tests.support.scripting import FRUIT, client, mailbox, member, new_address, open_lunch, organiser
@@ -81,7 +82,8 @@ def test_every_event_comes_once_and_in_order(town, club, monkeypatch, short_page
     club.election(lunch)
     monkeypatch.setattr(short_pages, 5)
     events = list(club.events(follow=False))
-    assert [event.index for event in events] == list(range(1, len(events) + 1))
+    entries = town.run(town.entries(events[-1].index))[: events[-1].index]
+    assert [event.index for event in events] == [entry.index for entry in entries if entry.kind not in ACCOUNT_KINDS]
     assert events[0].hash == town.cluster.genesis.hash.hex()
     [opening] = club.events(kinds=["ElectionOpened"], election=lunch, follow=False)
     assert opening in events and opening.fields["election"] == lunch and not opening.void
@@ -114,7 +116,8 @@ def drop_entry(page):
 
 def change_entries(page):
     for entry in page["entries"]:
-        entry["public"] = b64(unb64(entry["public"]).replace(b"Pear", b"Plum"))
+        if "public" in entry:
+            entry["public"] = b64(unb64(entry["public"]).replace(b"Pear", b"Plum"))
 
 
 @pytest.mark.parametrize(

@@ -87,7 +87,7 @@ async def the_secretary_tidies_her_test_away(page, url):
     await page.goto(f"{url}/manage/#")
     await follow(page, "Test 1")
     await go(page, "tidy")
-    await says(page, "1 Adresse steht auf keiner anderen Liste")
+    await says(page, "können diese Abstimmung dann nicht mehr lesen")
     await look(page, "tidy")
     async with page.expect_download() as saving:
         await press(page, "Liste speichern")
