@@ -20,7 +20,8 @@ class Cursor:
     """
 
     def __init__(self, position: int, election: bytes = b"") -> None:
-        self.position, self._election = position, election
+        self.position = position
+        self._election = election
         self.extract = ""
         self._peaks: bytes | None = None
 
@@ -36,7 +37,8 @@ class Cursor:
         proof, _ = await consistency_proof(log.public.get, tree.size, checkpoint.size)
         with doubting("the entries shown are not those of the log"):
             verify_consistency(tree.size, checkpoint.size, tree.root(), checkpoint.root, proof)
-        self.position, self._peaks = tree.size + 1, tree.peaks
+        self.position = tree.size + 1
+        self._peaks = tree.peaks
         return page
 
     async def _peaks_before(self, log: Log) -> bytes:
@@ -90,7 +92,7 @@ async def entries_after(
             if isinstance(entry, Entry):
                 yield entry
             elif gap := completeness.withhold(entry):
-                raise Untrusted(f"entry {gap.position} is withheld, although {gap.detail}")
+                raise Untrusted(str(gap))
             elif entry.bare_header and entry.bare_header.kind in vital_kinds:
                 raise Untrusted(
                     f"entry {entry.index} ({entry.bare_header.kind}) is withheld and older than labels, so it may "

@@ -20,6 +20,9 @@ class Gap(NamedTuple):
     position: int
     detail: str
 
+    def __str__(self) -> str:
+        return f"entry {self.position} is withheld, although {self.detail}"
+
 
 class Completeness:
     """Takes the entries of an extract in their order, from the first on. `withheld` counts those that are not shown."""

@@ -34,7 +34,8 @@ class LogAccess:
     """All methods take an admitted request. `election` is the one that it names, if any."""
 
     def __init__(self, services: Services) -> None:
-        self._services, self._peek = services, services.peek
+        self._services = services
+        self._peek = services.peek
 
     def _reads_all(self, req: Request) -> bool:
         return not self._services.settings.members_only or "admin" in req.context.roles

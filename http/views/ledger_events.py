@@ -80,17 +80,17 @@ async def last_listed(services: Services) -> int:
 
 
 async def page_from(connection: Connection, selection: Selection, first: int, last: int) -> LedgerEvents:
-    found = await _find(connection, selection, first, last)
-    events = await _events(connection, selection, found)
-    following = events[-1].index + 1 if len(found) > len(events) else max(first, last + 1)
+    indexes = await _find(connection, selection, first, last)
+    events = await _events(connection, selection, indexes)
+    following = events[-1].index + 1 if len(indexes) > len(events) else max(first, last + 1)
     return LedgerEvents(events, following, last)
 
 
 async def page_before(connection: Connection, selection: Selection, before: int, last: int) -> LedgerEvents:
     newest = min(before - 1, last)
-    found = await _find(connection, selection, 1, newest, newest_first=True)
-    events = await _events(connection, selection, found)
-    return LedgerEvents(events, events[-1].index if len(found) > len(events) else None, last)
+    indexes = await _find(connection, selection, 1, newest, newest_first=True)
+    events = await _events(connection, selection, indexes)
+    return LedgerEvents(events, events[-1].index if len(indexes) > len(events) else None, last)
 
 
 async def _find(

@@ -132,4 +132,4 @@ class EventReader:
 
 def _refuse(gap: Gap | None) -> None:
     if gap:
-        raise EntryError(f"entry {gap.position} is withheld, although {gap.detail}")
+        raise EntryError(str(gap))

@@ -77,7 +77,8 @@ class Downloaded:
                     raise SourceError(f"the end says {count} entries: there are {self.count}")
 
     def _add(self, record: EntryRecord | WithheldRecord, entry_hash: bytes) -> None:
-        self.newest, self._hash = record, entry_hash
+        self.newest = record
+        self._hash = entry_hash
         self.count += 1
 
 

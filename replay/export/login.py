@@ -21,7 +21,8 @@ class LoginRefused(SourceError):
 
     def __init__(self, refusal: str, detail: str) -> None:
         super().__init__(f"signing in was refused: {detail}")
-        self.refusal, self.detail = refusal, detail
+        self.refusal = refusal
+        self.detail = detail
 
 
 class ReaderLogin(BaseHandler):

@@ -32,8 +32,8 @@ def closed_vote(*, is_labelled=True, foreign_entries=1):
 
 
 def answers(folder, cluster, *questions):
-    known = {"genesis": dump_genesis(cluster.genesis).hex(), "election": ELECTION.hex(), "eid": EID.hex()}
-    return run_page("withheld_log", folder, cluster, known | {"questions": questions})
+    setup = {"genesis": dump_genesis(cluster.genesis).hex(), "election": ELECTION.hex(), "eid": EID.hex()}
+    return run_page("withheld_log", folder, cluster, setup | {"questions": questions})
 
 
 @pytest.mark.parametrize("is_labelled", [True, False])
@@ -85,8 +85,8 @@ def visit(name, records):
 
 
 def reviews(vote, *visits):
-    known = {"genesis": vote.log.entries[0].hash.hex(), "seed": vote.seed(1).hex(), "scope": b64(vote.scope)}
-    data = json.dumps(known | {"election": b64(vote.election), "visits": visits})
+    setup = {"genesis": vote.log.entries[0].hash.hex(), "seed": vote.seed(1).hex(), "scope": b64(vote.scope)}
+    data = json.dumps(setup | {"election": b64(vote.election), "visits": visits})
     return node.run("tests/web/mixnet/served_extracts.mjs", data=data)
 
 

@@ -75,8 +75,8 @@ const CHECKS = {
   },
   async extracts(one) {
     const { findings, withheld = 0, unproven = 0, passed } = await audit(readExport(unhex(one.export)));
-    const found = [findings.map(({ name, index }) => [name, index]), withheld, unproven];
-    if (!same(found, [one.findings, one.withheld, one.unproven])) throw new Error(JSON.stringify(found));
+    const outcome = [findings.map(({ name, index }) => [name, index]), withheld, unproven];
+    if (!same(outcome, [one.findings, one.withheld, one.unproven])) throw new Error(JSON.stringify(outcome));
     return passed;
   },
   tree(one) {

@@ -12,7 +12,8 @@ import { isAnnulledIn } from "../../web/schemes/blind/trustee.mjs";
 
 const [node, file] = process.argv.slice(2);
 const { genesis, questions, ...ids } = JSON.parse(readFileSync(file, "utf8"));
-const [election, eid] = [unhex(ids.election), unhex(ids.eid)];
+const election = unhex(ids.election);
+const eid = unhex(ids.eid);
 const log = await Log.open([node], unhex(genesis), memoryStore());
 
 const ANSWERS = {

@@ -57,13 +57,13 @@ def screen(town, meeting, account):
 async def shown(town, meeting, account):
     """Returns the first event of each name, up to `meeting`, which comes last."""
     await town.caught_up()
-    known = {}
+    states = {}
     async with asyncio.timeout(PATIENCE_S), screen(town, meeting, account) as events:
         async for name, fields in events:
-            known[name] = fields
+            states[name] = fields
             if name == "meeting":
                 break
-    return known
+    return states
 
 
 async def refusal_of(town, meeting, account):
@@ -95,14 +95,14 @@ async def test_the_screen_has_the_vote_and_nothing_personal_that_it_does_not_sho
     chair, vote, members = await meeting_with_tie(town)
     ruling = {"question": 0, "kind": "tie", "candidates": ["Ada", "Bo"], "chosen": ["Bo"], "reason": "By lot"}
     await town.organiser_account.api.ask("POST", f"/api/elections/{b64(vote)}/rulings", ruling)
-    known = await shown(town, chair.meeting, await link_of(town, chair.meeting))
-    assert known["meeting"]["title"] == "General meeting" and known["presence"]["present"] == 3
-    assert known["opening"]["excluded"] == 1 and known["opening"]["questions"][0]["options"] == ["Ada", "Bo"]
-    assert known["vote"]["status"] == "tallied" and known["vote"]["rulings"][0]["reason"] == "By lot"
-    assert known["opening"].keys() == {"id", "title", "description", "scheme", "questions", "one_office", "excluded"}
+    states = await shown(town, chair.meeting, await link_of(town, chair.meeting))
+    assert states["meeting"]["title"] == "General meeting" and states["presence"]["present"] == 3
+    assert states["opening"]["excluded"] == 1 and states["opening"]["questions"][0]["options"] == ["Ada", "Bo"]
+    assert states["vote"]["status"] == "tallied" and states["vote"]["rulings"][0]["reason"] == "By lot"
+    assert states["opening"].keys() == {"id", "title", "description", "scheme", "questions", "one_office", "excluded"}
     ids = [town.organiser_account.id, *(unb64(member["id"]) for member in members)]
     for hidden in ("@", "I keep bees", "She is a candidate", *map(b64, ids), *(own.hex() for own in ids)):
-        assert hidden not in json.dumps(known)
+        assert hidden not in json.dumps(states)
 
 
 async def test_no_other_route_tells_the_link_more_than_it_tells_anybody(town):

@@ -6,7 +6,8 @@
 
 import { ACCOUNT_KINDS, KINDS } from "../../schemes/events.mjs";
 import { hex, unhex } from "../format/bytes.mjs";
-import { LABEL_BYTES, labelOf } from "../format/labels.mjs";
+import { labelOf } from "../format/labels.mjs";
+import { splitLabels } from "../format/withheld.mjs";
 import { EventError, labelsOfEvent, readEvent, UnknownKind } from "./events.mjs";
 import { namedElection } from "./unreadable.mjs";
 
@@ -102,10 +103,6 @@ function labelsFor(entry) {
     return election || ACCOUNT_KINDS.includes(entry.kind) ? labelOf(unhex(election)) : entry.labels;
   }
 }
-
-/** @param {Uint8Array} labels */
-const splitLabels = (labels) =>
-  [labels.subarray(0, LABEL_BYTES), labels.subarray(LABEL_BYTES)].filter((label) => label.length).map(hex);
 
 /** @param {string} election */
 const labelInHex = (election) => hex(labelOf(unhex(election)));

@@ -1,10 +1,10 @@
 // @ts-check
 // Reads an election's entries in order. A withheld entry has no link to the one before, so the tree proves each page.
 
-import { equal, unbase64url } from "../format/bytes.mjs";
+import { equal, hex, unbase64url } from "../format/bytes.mjs";
 import { labelOf } from "../format/labels.mjs";
 import { isConsistent, leafHash, nodeHash } from "../format/merkle.mjs";
-import { parseLeaf } from "../format/withheld.mjs";
+import { parseLeaf, splitLabels } from "../format/withheld.mjs";
 import { demand, fieldsOf, read } from "./reader.mjs";
 
 /** @import { Log } from "./log.mjs" */
@@ -15,13 +15,13 @@ import { demand, fieldsOf, read } from "./reader.mjs";
  * @param {Log} log @param {Uint8Array} election @param {number} first @param {string[]} kinds @param {string[]} [vitalKinds]
  */
 export async function* eventsFrom(log, election, first, kinds, vitalKinds = []) {
-  const label = labelOf(election);
+  const label = hex(labelOf(election));
   let hasLabels = false;
   for await (const { index, shown, withheld } of provenEntries(log, election, first)) {
     const { labels, bareHeader } = shown ?? withheld;
     hasLabels ||= labels.length > 0;
     if (withheld) {
-      const isOwn = [labels.slice(0, label.length), labels.slice(label.length)].some((one) => equal(one, label));
+      const isOwn = splitLabels(labels).includes(label);
       const mayBeOwn = bareHeader && (hasLabels || vitalKinds.includes(bareHeader.kind));
       demand(!isOwn && !mayBeOwn, `entry ${index} is withheld, although it may belong to this election`);
     } else if (kinds.includes(shown.kind)) {

@@ -66,8 +66,8 @@ export class Reader {
     for (const pauseMs of [0, 30, 150, 600]) {
       if (pauseMs) await new Promise((done) => setTimeout(done, pauseMs));
       for (const nodes of this.#rotations()) {
-        const found = await this.#get(path, asMember, nodes);
-        if (found.last >= size) return found;
+        const page = await this.#get(path, asMember, nodes);
+        if (page.last >= size) return page;
       }
     }
     throw new NoAnswer(`the node has not got to entry ${size} yet`);

@@ -1,8 +1,10 @@
 // @ts-check
 // An entry of which a reader gets only the Merkle leaf: its labels and its hash, or a header from before labels.
 
+import { hex } from "./bytes.mjs";
 import { checkLabels, readEntry } from "./entry.mjs";
 import { FrameError, parseFrame } from "./frame.mjs";
+import { LABEL_BYTES } from "./labels.mjs";
 
 /** @typedef {{hash: Uint8Array, labels: Uint8Array, bareHeader?: any}} Withheld */
 
@@ -18,3 +20,7 @@ export function parseLeaf(leaf) {
     return bareHeader?.labels.length === 0 ? { hash: bareHeader.hash, labels: bareHeader.labels, bareHeader } : null;
   }
 }
+
+/** Returns each label in hex. @param {Uint8Array} labels */
+export const splitLabels = (labels) =>
+  [labels.subarray(0, LABEL_BYTES), labels.subarray(LABEL_BYTES)].filter((label) => label.length).map(hex);

@@ -150,7 +150,7 @@ class ElectionReader:
         completeness = self._completeness
         for entry in page:
             if gap := completeness.show(entry) if isinstance(entry, Entry) else completeness.withhold(entry):
-                raise Untrusted(f"entry {gap.position} is withheld, although {gap.detail}")
+                raise Untrusted(str(gap))
             if isinstance(entry, Entry):
                 yield entry
 

@@ -64,7 +64,7 @@ class CountApproval:
     sets: Sequence[AnonymitySet] = ()
     is_resumed: bool = False
     unproven: int = 0
-    """So many withheld entries are older than labels. A dishonest server could hide another count among them."""
+    """The number of withheld entries from before labels. A dishonest server could hide another count among them."""
 
     @property
     def exposed(self) -> list[AnonymitySet]:
