@@ -3,9 +3,11 @@
 import asyncio
 import os
 import subprocess
+import sys
 import time
+import tracemalloc
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 
 import click
 import psycopg
@@ -17,6 +19,8 @@ from ballot.ledger.format.base64url import b64
 from ballot.ledger.store.applier import PRIVATE_TABLE
 from ballot.ledger.store.purge import purge
 from ballot.local.cluster import ClusterNode
+from ballot.replay.export.stream import stream_export
+from ballot.voting.extracts import Extract
 from ballot.voting.state import Scope
 from ballot.voting.tables import TABLES
 from bench.processes import cpu_s
@@ -74,10 +78,23 @@ def upkeep_costs(node: ClusterNode) -> Row:
     return figures | {"purge, MB": int(rewritten) / MB, "backup, MB": len(dump) / MB, "database, MB": database / MB}
 
 
+async def streaming_peak(dsn: str, election: bytes) -> int:
+    """Writes an election's extract as a node does, and returns the most bytes that Python held meanwhile."""
+    async with await psycopg.AsyncConnection.connect(dsn, autocommit=True) as connection:
+        pieces = stream_export(lambda: nullcontext(connection), sys.maxsize, extract=Extract(frozenset([election])))
+        tracemalloc.start()
+        async for _ in pieces:
+            pass
+        _, peak = tracemalloc.get_traced_memory()
+        tracemalloc.stop()
+    return peak
+
+
 def reading_costs(town: Town, election: bytes) -> Row:
     export = town.cluster.folder / "log.ballots"
     extract = town.run(download_extract(town, town.organiser_account, b64(election)))
     figures: Row = {"whole log, MB": len(town.run(town.export())) / MB, "extract, MB": export.write_bytes(extract) / MB}
+    figures["node, MB held"] = town.run(streaming_peak(town.cluster.nodes[0].settings.dsn, election)) / MB
     for page in ("check", "trustee"):
         [read] = javascript.run("bench/history/read.mjs", page, export, town.cluster.genesis.hash.hex(), b64(election))
         figures |= {"entries": read["entries"], f"{page}, s": read["cpu_s"], f"{page}, MB held": read["held_mb"]}

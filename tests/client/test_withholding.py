@@ -1,6 +1,7 @@
 """The programs of trustees and voters against nodes that withhold entries, or give them wrong labels."""
 
 import re
+from contextlib import suppress
 from unittest.mock import patch
 
 import pytest
@@ -8,16 +9,16 @@ import pytest
 from ballot.client.api import NoAnswer, Refused
 from ballot.client.cursor import Cursor, entries_after
 from ballot.client.trust import Untrusted
+from ballot.client.trustee import Annulled
 from ballot.client.voter import NotReady
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64
 from ballot.ledger.format.entry import seal
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.schemes.mixnet.client.trustee import MixTrustee
-from ballot.voting.definitions.definition import election_id
 from ballot.voting.labels import label_of
-from tests.support.extracts import FOREIGN, FOREIGN_DRAFT
-from tests.world.cluster import ANSWERS, MemoryCluster, MemoryLine, Scene, TrusteeCluster, TrusteeLine
+from tests.support.extracts import DISGUISES, FOREIGN, FOREIGN_DRAFT, annulled_vote, disguised
+from tests.world.cluster import ANSWERS, MemoryCluster, MemoryLine, Scene, TrusteeLine
 from tests.world.election import ELECTION
 from tests.world.keys import long_key
 from tests.world.log import Draft
@@ -94,28 +95,33 @@ async def test_a_node_that_keeps_changing_its_extract_gets_no_count(line):
         await trustee.inspect()
 
 
-def annulled_vote(*, is_labelled):
-    """Returns the line to a vote that is annulled after its board, and the annulment."""
-    cluster = TrusteeCluster()
-    cluster.is_labelled = is_labelled
-    cluster.hold(rsa.modulus(KEY))
-    fields = {"election": ELECTION, "eid": election_id(cluster.definition), "meeting": FOREIGN, "by": b"", "reason": ""}
-    return TrusteeLine(cluster), cluster.append("VoteAnnulled", fields)
-
-
 @pytest.mark.parametrize("is_labelled", [True, False])
 async def test_a_blind_trustee_keeps_her_key_if_an_annulment_may_be_withheld(is_labelled):
-    line, annulment = annulled_vote(is_labelled=is_labelled)
+    line = TrusteeLine(annulled_vote(rsa.modulus(KEY), is_labelled=is_labelled))
     trustee = Trustee(line.account(), line.log(), KEY)
     board = await trustee.board(ELECTION)
-    assert await trustee._is_annulled(board)
-    line.cluster.withheld.add(annulment.index)
+    with pytest.raises(Annulled):
+        await trustee.release(board)
+    line.cluster.withheld.add(line.cluster.entries[-1].index)
     with pytest.raises(Untrusted, match="withheld"):
-        await trustee._is_annulled(board)
+        await trustee.release(board)
+
+
+@pytest.mark.parametrize("disguise", DISGUISES)
+@pytest.mark.parametrize("index", range(2, 6))
+async def test_a_blind_trustee_misses_each_entry_that_is_withheld_unless_it_is_void(index, disguise):
+    line = TrusteeLine(annulled_vote(rsa.modulus(KEY), wrong_labels=disguised(index, disguise)))
+    line.cluster.withheld.add(index)
+    is_annulment_void = (line.cluster.entries[index - 1].kind, disguise) == ("VoteAnnulled", "foreign label")
+    trustee = Trustee(line.account(), line.log(), KEY)
+    with suppress(Refused, Untrusted):
+        await trustee.release(await trustee.board(ELECTION))
+    assert line.posted == (["/trustee-key"] if is_annulment_void else [])
 
 
 async def test_a_node_cannot_pass_off_a_foreign_leaf_as_the_annulment():
-    line, annulment = annulled_vote(is_labelled=True)
+    line = TrusteeLine(annulled_vote(rsa.modulus(KEY)))
+    annulment = line.cluster.entries[-1]
     other = MemoryCluster()
     other.is_labelled = True
     line.cluster.entries[-1] = other.add(FOREIGN_DRAFT)

@@ -17,7 +17,15 @@ from ballot.ledger.format.newer import VERSION
 from ballot.projections.jobs.duty import IDLE_S
 from ballot.voting import commands as c
 from ballot.voting.versions import Since
-from tests.promises.upgrading import earlier_cluster, earlier_users, finish_open_election, record_something
+from tests.promises.upgrading import (
+    earlier_cluster,
+    earlier_users,
+    finish_open_election,
+    open_election,
+    record_something,
+    town_at,
+)
+from tests.support.auditing import audited
 from tests.support.ledgers import ballot_at, check_scrubs_clean, leader_of, rejoins_when_emptied, status
 from tests.support.releases import RELEASE, unpack
 from tests.support.shortcuts import shortcuts
@@ -99,6 +107,46 @@ def test_nodes_of_the_last_release_and_of_today_work_together(cluster, users):
         await until(lambda: "LabelsBegan" in labelled_kinds(third))
         await users("agree", *cluster.nodes)
         await check_scrubs_clean(cluster.nodes)
+
+    asyncio.run(scene())
+
+
+async def extract_report(cluster, node, address):
+    """Audits the extract that this person gets from the node."""
+    async with town_at(cluster, [node]) as town:
+        account = await town.account(address)
+        extract = (await account.api.ask("GET", "/api/ledger/export")).body
+    return await asyncio.to_thread(audited, extract)
+
+
+@pytest.mark.extended
+def test_an_extract_raises_no_false_alarm_while_the_nodes_are_upgraded_with_a_vote_open(cluster, users):
+    async def scene():
+        await users("begin", *cluster.nodes)
+        await users("elect", *cluster.nodes)
+        async with town_at(cluster, cluster.nodes) as town:
+            election, [member, *_] = await open_election(town)
+
+        async def check_extract(node):
+            report = await extract_report(cluster, node, member["email"])
+            assert (report.findings, [vote.election for vote in report.elections]) == ([], [election.hex()])
+            assert report.unproven, "another election is older than labels too"
+
+        for node in cluster.nodes:
+            del node.environment["BALLOT_MEMBERS_ONLY"]
+            await asyncio.to_thread(node.upgrade)
+            await asyncio.to_thread(cluster.wait_ready)
+            await check_extract(node)
+        await finish_open_election(cluster, cluster.nodes)
+        await until(lambda: "LabelsBegan" in labelled_kinds(cluster.nodes[0]))
+        await check_extract(cluster.nodes[0])
+
+        async with town_at(cluster, cluster.nodes) as town:
+            later = await town.open_for(["newcomer@example.org"])
+            await town.export()  # A majority has signed for it.
+        for node in cluster.nodes:
+            report = await extract_report(cluster, node, "newcomer@example.org")
+            assert report.passed and [vote.election for vote in report.elections] == [later.hex()]
 
     asyncio.run(scene())
 

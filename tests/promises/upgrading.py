@@ -4,7 +4,7 @@ import asyncio
 import os
 import subprocess
 import sys
-from contextlib import contextmanager
+from contextlib import asynccontextmanager, contextmanager
 from pathlib import Path
 
 from ballot.client.account import Account
@@ -59,17 +59,29 @@ async def unshared_ballot_key():
     return await asyncio.to_thread(GENERATE, 2048)
 
 
-async def finish_open_election(cluster, nodes):
-    """With today's programs, has the remaining voters vote at these nodes, counts the election and audits the log."""
+@asynccontextmanager
+async def town_at(cluster, nodes):
+    """Yields a town with today's programs, which asks these nodes and has the earlier users' organiser."""
     town = Town(cluster)
     town.postbox = Postbox(cluster.mailbox)
     async with Connections([node.url for node in nodes], timeout_s=PATIENCE_S, patience_s=PATIENCE_S) as town.line:
         town.organiser_account = Account(Api(town.line), "organiser@example.org", PASSWORD, town.postbox.code)
         await town.organiser_account.login()
         town.organiser = Organiser(town.organiser_account.api)
-        answer = await town.organiser_account.api.ask("GET", "/api/elections?status=open&role=organiser")
-        [election] = [unb64(own["id"]) for own in answer.json()["elections"]]
-        roll = [member async for member in town.organiser.voters(election)]
+        yield town
+
+
+async def open_election(town):
+    """Returns the only open election, and its roll."""
+    answer = await town.organiser_account.api.ask("GET", "/api/elections?status=open&role=organiser")
+    [election] = [unb64(summary["id"]) for summary in answer.json()["elections"]]
+    return election, [member async for member in town.organiser.voters(election)]
+
+
+async def finish_open_election(cluster, nodes):
+    """With today's programs, has the remaining voters vote at these nodes, counts the election and audits the log."""
+    async with town_at(cluster, nodes) as town:
+        election, roll = await open_election(town)
         waiting = [member["email"] for member in roll if member["status"] != "began"]
         assert 0 < len(waiting) < len(roll)
         for address in waiting:

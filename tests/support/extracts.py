@@ -12,16 +12,38 @@ from ballot.ledger.format.merkle import Tree, leaf_hash
 from ballot.replay.export.records import CheckpointRecord, EntryRecord, WithheldRecord
 from ballot.replay.export.withholding import Withholding
 from ballot.schemes.blind.voting.trustee import release_message
+from ballot.voting.definitions.definition import election_id
+from ballot.voting.definitions.meeting import Census, InMeeting
 from ballot.voting.extracts import Extract, labelled, labels_for
 from ballot.voting.labels import label_of
 from ballot.voting.readable import named_election
 from tests.support.town import Town
 from tests.support.waiting import until
+from tests.world.cluster import TrusteeCluster
+from tests.world.election import ELECTION
 from tests.world.keys import trustee_key
 from tests.world.log import ORIGIN, STEP_US, Draft, Log, sign
 
 FOREIGN = b"f" * 16
 FOREIGN_DRAFT = Draft("ElectionDrafted", {"election": FOREIGN, "organiser": b"o" * 16}, b"sealed")
+DISGUISES = {"own label": None, "no label": b"", "foreign label": label_of(FOREIGN)}
+"""The labels that a node may give an entry which it wants to withhold. None stands for the right ones."""
+
+
+def disguised(index, disguise):
+    """Returns the `wrong_labels` of a log in which this entry has one of the DISGUISES."""
+    return {} if DISGUISES[disguise] is None else {index: DISGUISES[disguise]}
+
+
+def annulled_vote(n, *, is_labelled=True, wrong_labels=None):
+    """Returns nodes with a meeting's vote for the trustee's key `n`. Its last entry annuls it, after the board."""
+    cluster = TrusteeCluster()
+    cluster.is_labelled = is_labelled
+    cluster.wrong_labels = wrong_labels or {}
+    cluster.hold(n, opens_us=0, meeting=InMeeting(FOREIGN.hex(), [Census("", 1, 0, 3)]))
+    fields = {"election": ELECTION, "eid": election_id(cluster.definition), "meeting": FOREIGN, "by": b"", "reason": ""}
+    cluster.append("VoteAnnulled", fields)
+    return cluster
 
 
 def entries_in(records):

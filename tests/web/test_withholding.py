@@ -5,18 +5,21 @@ import json
 import pytest
 
 from ballot.keys.make import dump_genesis
+from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64
 from ballot.replay.export.records import EndRecord, EntryRecord, WithheldRecord, pack
 from ballot.voting.labels import label_of
 from tests.support import node
 from tests.support.exporting import as_bytes
-from tests.support.extracts import FOREIGN, FOREIGN_DRAFT, withholding
+from tests.support.extracts import DISGUISES, FOREIGN, FOREIGN_DRAFT, annulled_vote, disguised, with_labels, withholding
 from tests.web.memory_nodes import run_page
 from tests.world.cluster import MemoryCluster
 from tests.world.election import ELECTION
+from tests.world.keys import long_key
 from tests.world.log import Log, founded
 from tests.world.mixnet import VOTERS, MixVote
 
+MODULUS = rsa.modulus(long_key(4))
 EID = bytes(32)
 NAMED = {"election": ELECTION, "eid": EID}
 ANNULMENT = NAMED | {"meeting": FOREIGN, "by": b"", "reason": "A mistake"}
@@ -45,6 +48,23 @@ def test_a_blind_trustee_keeps_her_key_if_an_annulment_may_be_withheld(is_labell
     cluster.withheld.add(annulment.index)
     [refusal] = answers(tmp_path, cluster, ("annulled", 3))
     assert refusal.startswith("Untrusted: entry 4 is withheld")
+
+
+def release(folder, cluster):
+    [answer] = answers(folder, cluster, ("release", {"view": cluster.view | {"id": b64(ELECTION)}, "n": MODULUS.hex()}))
+    return answer
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("disguise", DISGUISES)
+def test_a_blind_trustee_misses_each_entry_that_is_withheld_unless_it_is_void(disguise, tmp_path):
+    honest = annulled_vote(MODULUS)
+    assert release(tmp_path, honest) == "annulled"
+    for entry in honest.entries[1:]:
+        cluster = annulled_vote(MODULUS, wrong_labels=disguised(entry.index, disguise))
+        cluster.withheld.add(entry.index)
+        is_annulment_void = (entry.kind, disguise) == ("VoteAnnulled", "foreign label")
+        assert ("released" if is_annulment_void else f"entry {entry.index} is withheld") in release(tmp_path, cluster)
 
 
 def test_a_range_is_proven_from_any_place_and_a_foreign_leaf_cannot_pass_for_the_annulment(tmp_path):
@@ -84,9 +104,10 @@ def visit(name, records):
     return {"name": name, "downloads": downloads | {1: as_bytes(records).hex()}}
 
 
-def reviews(vote, *visits):
+def reviews(vote, *pages):
+    """Returns what a trustee is shown at each visit. A page is a list of visits."""
     setup = {"genesis": vote.log.entries[0].hash.hex(), "seed": vote.seed(1).hex(), "scope": b64(vote.scope)}
-    data = json.dumps(setup | {"election": b64(vote.election), "visits": visits})
+    data = json.dumps(setup | {"election": b64(vote.election), "pages": pages})
     return node.run("tests/web/mixnet/served_extracts.mjs", data=data)
 
 
@@ -94,14 +115,28 @@ def reviews(vote, *visits):
 def test_a_mix_net_trustee_refuses_for_good_when_a_ballot_is_withheld():
     vote = awaited_count()
     records, cast = vote.log.records(), vote.log.find("MixBallotCast") + 1
-    outcomes = reviews(vote, visit("one", withholding(records, 3, cast)), visit("another", records))
+    outcomes = reviews(vote, [visit("one", withholding(records, 3, cast)), visit("another", records)])
     assert outcomes == [f"Untrusted: EntryWithheld, entry {cast}"] * 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("disguise", DISGUISES)
+def test_a_mix_net_trustee_counts_nothing_when_any_entry_is_withheld(disguise):
+    vote = awaited_count()
+    records = with_labels(vote.log.records())
+    extracts = [
+        withholding(with_labels(records, disguised(entry.index, disguise)), 3, entry.index)
+        for entry in vote.log.entries[3:]
+    ]
+    honest, *outcomes = reviews(vote, *([visit("one", extract)] for extract in [withholding(records, 3), *extracts]))
+    assert honest == "unproven: 0" and len(outcomes) == len(extracts)
+    assert [outcome for outcome in outcomes if not outcome.startswith(("Untrusted", "no count"))] == []
 
 
 @pytest.mark.slow
 def test_a_mix_net_trustee_is_told_what_is_unproven_in_an_election_from_before_labels():
     vote = awaited_count(is_labelled=False)
-    assert reviews(vote, visit("one", withholding(vote.log.records(), 3))) == ["unproven: 1"]
+    assert reviews(vote, [visit("one", withholding(vote.log.records(), 3))]) == ["unproven: 1"]
 
 
 @pytest.mark.slow
@@ -112,7 +147,7 @@ def test_a_mix_net_trustee_reads_again_when_the_family_has_grown_but_never_a_sho
     grown, size = visit("grown", vote.log.records()), len(vote.log.entries)
     shorter = visit("shorter", vote.log.records(size - 1))
     shorter["downloads"][size + 1] = grown["downloads"][size + 1]
-    assert reviews(vote, before, before, grown, shorter) == [
+    assert reviews(vote, [before, before, grown, shorter]) == [
         *["unproven: 0"] * 3,
         f"NoAnswer: the node has not got to entry {size}",
     ]

@@ -8,7 +8,7 @@ import { Log } from "../../web/lib/client/log.mjs";
 import { memoryStore } from "../../web/lib/client/store.mjs";
 import { base64url, unhex } from "../../web/lib/format/bytes.mjs";
 import { checkRecordedFor } from "../../web/lib/format/receipt.mjs";
-import { isAnnulledIn } from "../../web/schemes/blind/trustee.mjs";
+import { isAnnulledIn, wholeBoard } from "../../web/schemes/blind/trustee.mjs";
 
 const [node, file] = process.argv.slice(2);
 const { genesis, questions, ...ids } = JSON.parse(readFileSync(file, "utf8"));
@@ -18,6 +18,10 @@ const log = await Log.open([node], unhex(genesis), memoryStore());
 
 const ANSWERS = {
   annulled: (annullableFrom) => isAnnulledIn(log, { id: base64url(election), eid, annullableFrom }),
+  release: async ({ view, n }) => {
+    const board = await wholeBoard(log, view, { n: unhex(n) });
+    return (await isAnnulledIn(log, board)) ? "annulled" : "released";
+  },
   entry: async (index) => (await log.entry(index)).kind,
   receipt: async (text) => checkRecordedFor(unhex(text), { election, eid, opensUs: 0, closesUs: 0 }) ?? "recorded",
 };

@@ -296,11 +296,11 @@ class TrusteeCluster(MemoryCluster):
             "eid": None,
         }
 
-    def hold(self, n: bytes, *, last: bool = True, casts: int = 3) -> None:
+    def hold(self, n: bytes, *, last: bool = True, casts: int = 3, **changes: Any) -> None:
         """The election with this key, until its board is published."""
         moduli = [rsa.modulus(trustee_key(3)), n]
         holders = [ListedTrustee(f"Trustee {number}", modulus.hex()) for number, modulus in enumerate(moduli)]
-        self.definition = make_definition(self.genesis, k=2, trustees=holders)
+        self.definition = make_definition(self.genesis, k=2, trustees=holders, **changes)
         self.open()
         named = {"election": ELECTION, "eid": election_id(self.definition)}
         self.closed_at = self.append("ElectionClosed", named | {"casts": casts, "by": b""}).index

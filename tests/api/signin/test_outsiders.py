@@ -71,13 +71,16 @@ async def generated_club(club: Town, rng: random.Random, former) -> list[bytes]:
         )
     for election in elections:
         await take_off(election)
+        await organiser.mail(election, "invitation")
         await club.vote(voter, await voter.fetch_election(election), [rng.randrange(2)])
-        await organiser.show_notice(election, SECRET)
+        await organiser.show_notice(election, SECRET, mail=True)
         if rng.randrange(2):
-            await organiser.withdraw_candidate(election, 0, f"{SECRET}C", mail=False)
+            await organiser.withdraw_candidate(election, 0, f"{SECRET}C", mail=True)
     await asyncio.gather(count_mixnet(club, mixed, trustees), *map(club.counted, elections[1:3]))
+    for election in elections[:3]:
+        await organiser.mail(election, "result")
     if rng.randrange(2):
-        await organiser.cancel(elections[3], reason=SECRET, mail=False)
+        await organiser.cancel(elections[3], reason=SECRET)
 
     chair = await organiser.call_meeting(SECRET, **settings())
     await organiser.upload_roll(chair.meeting, emails)
@@ -89,6 +92,7 @@ async def generated_club(club: Town, rng: random.Random, former) -> list[bytes]:
     await organiser.open(vote)
     await club.counted(vote)
     await take_off(chair.meeting)
+    await organiser.mail(chair.meeting, "invitation")
     if rng.randrange(2):
         await chair.end()
 
@@ -106,7 +110,12 @@ def has_text(told) -> bool:
     return any(spelling.encode() in told.body for spelling in SPELLINGS)
 
 
-async def test_no_route_gives_outsiders_a_text_or_a_result(club: Town) -> None:
+def mail_has_text(mail) -> bool:
+    bodies = [str(part.get_content()) for part in mail.walk() if not part.is_multipart()]
+    return any(spelling in text for text in (*mail.values(), *bodies) for spelling in SPELLINGS)
+
+
+async def test_no_route_mail_or_metric_gives_outsiders_a_text_or_a_result(club: Town) -> None:
     stranger, neighbour, former = [await club.account() for _ in range(3)]
     await club.open_for([neighbour.email])
     names = await generated_club(club, random.Random(1), former)
@@ -138,6 +147,14 @@ async def test_no_route_gives_outsiders_a_text_or_a_result(club: Town) -> None:
         f"/api/nominations/{elections[-1]['id']}/call",
     ):
         assert has_text(await club.ask("GET", address, club.organiser_account))
+
+    metrics = await club.ask("GET", "/api/_diag/metrics")
+    assert metrics.status == 200 and not has_text(metrics)
+    assert not [name for name in names if b64(name).encode() in metrics.body or name.hex().encode() in metrics.body]
+
+    await club.settled()
+    recipients = {mail["To"].addresses[0].addr_spec for mail in club.letters() if mail_has_text(mail)}
+    assert len(recipients) > 1 and recipients.isdisjoint(account.email for account in (stranger, neighbour, former))
 
 
 async def test_only_a_reader_gets_the_letterhead_with_her_code(club: Town) -> None:
