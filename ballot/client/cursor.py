@@ -58,7 +58,9 @@ class Cursor:
                 if not reply.json()["entries"]:
                     raise NoAnswer(f"this node has not reached entry {last}")
 
-        query = {"from": self.position, "to": last} | ({"election": b64(self._election)} if self._election else {})
+        query: dict[str, int | str] = {"from": self.position, "to": last}
+        if self._election:
+            query |= {"election": b64(self._election), "widen": 1}
         answer = (await log.public.get("/api/ledger/entries", query, has_them, as_member=True)).json()
         indexes = range(self.position, last + 1)
         with doubting("an entry that was shown"):

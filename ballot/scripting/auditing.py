@@ -25,7 +25,7 @@ def recount(session: BlockingSession, genesis: bytes, election: bytes) -> tuple[
 
     def records() -> Iterator[Record]:
         nonlocal note
-        for record in records_of(url, Downloaded(), election=election, bearer=session.api.bearer):
+        for record in records_of(url, Downloaded(), election=election, widen=True, bearer=session.api.bearer):
             if isinstance(record, CheckpointRecord):
                 note = record.note
             yield record

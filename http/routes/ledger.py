@@ -27,7 +27,7 @@ from ...voting.extracts import Extract
 from ..actions.witnessing import Witnessed, take_cosignatures
 from ..plumbing.describe import Media, route
 from ..plumbing.limits import Gate, hold
-from ..plumbing.parse import B64, OCTETS, TEXT, Index, doc, media_type, read_body
+from ..plumbing.parse import B64, OCTETS, TEXT, Flag, Index, doc, media_type, read_body
 from ..plumbing.problems import Refused
 from ..plumbing.proofs import ConsistencyProof, InclusionProof
 from ..services import Routes, Services
@@ -52,8 +52,15 @@ WITHHELD_BYTES = 94
 Family = Annotated[
     ElectionId | UnsetType,
     doc(
-        "Withholds all but this election, with its meeting, its rounds and what it corrects, unless it is older than "
-        "labels. If it is published, no login is needed."
+        "Withholds all but this election, with its meeting, its rounds and what it corrects. If it is published, no "
+        "login is needed."
+    ),
+]
+Widen = Annotated[
+    Flag,
+    doc(
+        "With `1`, an `election` that is older than labels comes with all else that the caller reads, so that its "
+        "audit is as complete as it can be. Do not pass that answer on."
     ),
 ]
 
@@ -84,6 +91,7 @@ class Log(Routes):
             Index, doc("The index of the last entry. If the page ends earlier, it has a `next`.")
         ] = sys.maxsize,
         election: Family = UNSET,
+        widen: Widen = "0",
         eid: Annotated[
             B64 | UnsetType,
             doc("With it, one entry with a change of that election's dates, or with a claim, needs no login."),
@@ -93,7 +101,7 @@ class Log(Routes):
 
         Those about accounts and about elections that the caller does not read are withheld.
         """
-        return await entry_page(self._services, req, from_, to, election_in(election), eid or b"")
+        return await entry_page(self._services, req, from_, to, election_in(election), eid or b"", widen=widen == "1")
 
     @route(
         "GET /api/ledger/entry",
@@ -195,9 +203,9 @@ class Export(Routes):
         self._measuring = asyncio.Lock()
 
     @route("GET /api/ledger/export/size", "reader", "NotAReader UnknownElection", current=False)
-    async def export_size(self, req: Request, election: Family = UNSET) -> ExportSize:
+    async def export_size(self, req: Request, election: Family = UNSET, widen: Widen = "0") -> ExportSize:
         """How large the caller's export is."""
-        extract = await self._services.log_access.extract(req, election_in(election))
+        extract = await self._services.log_access.extract(req, election_in(election), widen=widen == "1")
         async with self._measuring, self._reading() as connection:
             last = await exportable(connection, await queries.applied(connection))
             parts = extract.elections if extract else [WHOLE_LOG]
@@ -231,6 +239,7 @@ class Export(Routes):
             ),
         ] = 1,
         election: Family = UNSET,
+        widen: Widen = "0",
     ) -> None:
         """The record in one file.
 
@@ -242,7 +251,7 @@ class Export(Routes):
         """
         size = await self._ask(exportable, await self._ask(queries.applied))
         # In this order, the extract has every relative that an exported entry names.
-        extract = await self._services.log_access.extract(req, election_in(election))
+        extract = await self._services.log_access.extract(req, election_in(election), widen=widen == "1")
         hold(req, self._places)
         if not size:
             raise Refused("NoCheckpoint", "no majority has signed a checkpoint yet")

@@ -40,16 +40,16 @@ class LogAccess:
     def _reads_all(self, req: Request) -> bool:
         return not self._services.settings.members_only or "admin" in req.context.roles
 
-    async def extract(self, req: Request, election: bytes = b"") -> Extract | None:
+    async def extract(self, req: Request, election: bytes = b"", *, widen: bool = False) -> Extract | None:
         """Returns the caller's extract, or None for the whole log. Raises Refused(NotAuthenticated, NotAReader).
 
-        `election` narrows it to one family, unless that is older than labels. Whatever is then withheld needlessly
-        would leave an audit incomplete.
+        `election` narrows it to one family. With `widen` it does not if that is older than labels, because whatever
+        is then withheld needlessly would leave an audit incomplete.
         """
         if election:
             await self.require_reader(req, election)
             family = await self._peek(with_relatives, [election])
-            if await self._peek(have_labels, family):
+            if not widen or await self._peek(have_labels, family):
                 return Extract(family)
         if self._reads_all(req):
             return None

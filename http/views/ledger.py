@@ -92,7 +92,9 @@ async def checkpoint_note(services: Services, *, witnessed: bool) -> bytes:
     return with_lines(note, await services.ask(queries.witness_lines, size, known)) if known else note
 
 
-async def entry_page(services: Services, req: Request, first: int, to: int, election: bytes, eid: bytes) -> ExtractPage:
+async def entry_page(
+    services: Services, req: Request, first: int, to: int, election: bytes, eid: bytes, *, widen: bool
+) -> ExtractPage:
     """Raises Refused(NotAuthenticated, NotAReader)."""
     async with services.reading() as connection:
         rows = await queries.entries(connection, first, min(to, first + MOST_ENTRIES - 1), MOST_BYTES)
@@ -100,7 +102,7 @@ async def entry_page(services: Services, req: Request, first: int, to: int, elec
     access = services.log_access
     is_single = first == to and not election
     is_shown = is_single and (not rows or await access.is_evidently_shown(req, _parsed(rows[0]), eid))
-    extract = None if is_shown else await access.extract(req, election)
+    extract = None if is_shown else await access.extract(req, election, widen=widen)
     views = await in_turns(partial(_view_in, extract), rows)
     following = rows[-1].index + 1 if rows else first
     next_index = following if following <= min(to, newest) else None

@@ -66,8 +66,8 @@ CAVEAT_AFTER_RESUMPTION = (
 )
 INCOMPLETE = (
     "withheld entries are older than labels, so nothing proves that they belong to other elections. Only the whole"
-    " log settles that: an admin gets it with `ballot replay export URL FILE --email ADDRESS --admin`, and the server's"
-    " operator with `ballot operator export FILE`"
+    " log settles that, and it has everybody's votes. So ask an admin to audit it:"
+    " `ballot replay audit URL --email ADDRESS --admin`"
 )
 """It follows their number."""
 

@@ -29,6 +29,9 @@ def export_command(url: str, file: Path, election: bytes, email: str | None, adm
     """
     if not is_url(url):
         raise click.UsageError("URL must start with http:// or https://")
+    election = election or linked_election(url)
     with failures(), login(email, url, admin=admin), Bar(quiet=False) as bar:
-        done = download(url, file, partial(bar.show, "entries"), election or linked_election(url))
+        done = download(url, file, partial(bar.show, "entries"), election)
     say(f"{file}: {file.stat().st_size} bytes, {done.count} entries" + (" (an extract)" if done.extract else ""))
+    if email and not election:
+        say("It has every election that you may read. To pass on only one of them, export it with --election ID.")

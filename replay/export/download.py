@@ -83,19 +83,25 @@ class Downloaded:
 
 
 def records_of(
-    node: str, progress: Downloaded, told: Told | None = None, *, election: bytes = b"", bearer: str = ""
+    node: str,
+    progress: Downloaded,
+    told: Told | None = None,
+    *,
+    election: bytes = b"",
+    widen: bool = False,
+    bearer: str = "",
 ) -> Iterator[Record]:
     """The records after `progress` in the export of `node`. Each one is added to `progress` before it is returned.
 
-    `told` is called with the number of entries. `election` narrows the export to its family, and `bearer` is a login's
-    token. Raises ExportError, ExtractChanged, and SourceError if the node shows another log, or nothing new for a
-    minute.
+    `told` is called with the number of entries. `election` and `widen` are as for `open_url`, and `bearer` is a
+    login's token. Raises ExportError, ExtractChanged, and SourceError if the node shows another log, or nothing new for
+    a minute.
     """
     total, deadline, tries = _newest_size(node) if told else 0, 0.0, 0
     while True:
         before = progress.count
         try:
-            with open_url(node, max(1, progress.count), election=election, bearer=bearer) as stream:
+            with open_url(node, max(1, progress.count), election=election, widen=widen, bearer=bearer) as stream:
                 deadline = deadline or time.monotonic() + PATIENCE_S
                 for record in _continue(stream, progress):
                     if told is not None:

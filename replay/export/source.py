@@ -19,12 +19,12 @@ def open_source(source: str | Path, told: Told | None = None, election: bytes = 
     """The records of the export at `source`, read one after another.
 
     A folder has the parts of an export, in the order of their names. A URL is a node's address, such as
-    http://127.0.0.1:8001, which is asked only for the family of an `election`. Raises SourceError, and ExportError if
-    the bytes are not an export.
+    http://127.0.0.1:8001, which is asked only for what the audit of an `election` needs. Raises SourceError, and
+    ExportError if the bytes are not an export.
     """
     name = str(source)
     if is_url(name):
-        yield from records_of(name, Downloaded(), told, election=election)
+        yield from records_of(name, Downloaded(), told, election=election, widen=True)
         return
     with ExitStack() as opened:
         yield from read_export(_Files(_paths(Path(name)), opened, told))

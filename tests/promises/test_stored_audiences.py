@@ -1,11 +1,17 @@
 """An upgrade closes the elections of `stored_audiences.py` to all but their own people, who can finish them."""
 
+import asyncio
 import json
 from functools import partial
+from unittest.mock import patch
+from urllib.request import build_opener
 
 import pytest
 
 from ballot.ledger.format.base64url import unb64
+from ballot.replay.audit.run import audit
+from ballot.replay.export.download import download
+from ballot.replay.export.source import open_source
 from tests.promises.archives import FORMATS_WITH_CASES, archive_name
 from tests.promises.cases import stored_cases
 from tests.promises.stored_audiences import AUDIENCES, CHAIR, SERVERS, answers_to_readers
@@ -65,8 +71,25 @@ async def test_earlier_elections_are_withheld_too_and_later_ones_are_proven_comp
     await later.count({"Ada": 5, "Bo": 2})
 
     verdicts = []
-    for account, vote in ((reader, earlier), (admin, earlier), (reader, later)):
-        export = await download_extract(town, account, vote.id)
+    requests = [(reader, earlier, 1), (admin, earlier, 0), (admin, earlier, 1), (reader, later, 0), (admin, later, 1)]
+    for account, vote, widen in requests:
+        export = await download_extract(town, account, f"{vote.id}&widen={widen}")
         report = audited(export, election=unb64(vote.id))
         verdicts.append((report.findings, report.passed, foreign in export))
-    assert verdicts == [([], False, False), ([], True, True), ([], True, False)]
+    assert verdicts == [([], False, False), ([], False, False), ([], True, True), ([], True, False), ([], True, False)]
+
+
+@pytest.mark.parametrize("server", ["members"])
+async def test_the_exported_file_of_an_earlier_election_has_no_other_and_its_audit_asks_for_more(cases, tmp_path):
+    admin, file = await cases.account("admin"), tmp_path / "election.ballots"
+    await cases.town.cluster.grant(admin.email, "admin")
+    await admin.sign_in()
+    url, election = cases.town.cluster.nodes[0].url, unb64(cases["default counted"].id)
+    await download_extract(cases.town, admin)  # It waits for a checkpoint.
+    opener = build_opener()
+    opener.addheaders = [("Authorization", f"Bearer {admin.api.bearer}")]
+    with patch("urllib.request._opener", opener):
+        await asyncio.to_thread(download, url, file, election=election)
+        report = await asyncio.to_thread(audit, open_source(url, election=election), election=election, workers=1)
+    assert [vote.election for vote in audited(file.read_bytes()).elections] == [election.hex()]
+    assert report.passed

@@ -79,7 +79,9 @@ async def test_the_ledger_shows_a_voter_her_own_events_and_verifies_them_across_
     stranger = await club.account()
     async with browser() as chromium, device(chromium, "phone", f"{club.cluster.nodes[0].url}/log/") as page:
         await sign_in(page, club, stranger.email)
-        await expect(page.get_by_text("no part in this vote")).to_be_visible()
+        await expect(page.get_by_text("no part in any vote")).to_be_visible()
+        await expect(page.locator("#email")).to_be_editable()
+        await pictures(page, "log-stranger")
         await sign_in(page, club, voter)
         await expect(page.get_by_text("the numbers have gaps")).to_be_visible()
         await expect(page.locator("[data-kind=TallyPublished]")).to_contain_text("Verified")
@@ -111,6 +113,7 @@ async def test_a_file_gets_no_pass_if_it_is_incomplete_or_withholds_the_election
         await page.set_input_files("input[type=file]", incomplete)
         await expect(page.get_by_text("The check is incomplete")).to_be_visible()
         await expect(page.get_by_role("button", name="as an admin")).to_be_visible()
+        await expect(page.get_by_text("City election").first).to_be_visible()
         await pictures(page, "check-incomplete")
         await page.set_input_files("input[type=file]", empty)
         await expect(page.get_by_text("This record withholds the election")).to_be_visible()

@@ -66,7 +66,7 @@ async function audit(task, input, fromFile = "") {
 }
 
 /** @param {string} route */
-const ledgerPath = (route) => `/api/ledger/${route}${state.isNarrowed ? `?election=${wanted}` : ""}`;
+const ledgerPath = (route) => `/api/ledger/${route}${state.isNarrowed ? `?election=${wanted}&widen=1` : ""}`;
 
 /** Downloads the reader's extract, and audits it. The reader says who they are only if the node asks. */
 async function everything() {
@@ -170,7 +170,9 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
   const ending = report.passed && endingOf(elections, meetings, wanted);
   // The results of other elections must not stand in for one that has none.
   const subjects = ending ? meant(elections, wanted) : elections;
-  const opened = report.passed && ending !== "voteless" ? subjects.filter(({ eid }) => eid.length > 0) : [];
+  const isIncomplete = Boolean(report.unproven) && !report.first;
+  const isFaultless = report.passed || isIncomplete;
+  const opened = isFaultless && ending !== "voteless" ? subjects.filter(({ eid }) => eid.length > 0) : [];
   const mayLackVotes = meant(elections, wanted).some((election) => election.wasRunningAtRecovery);
   const recoveryNotice = ({ index }) =>
     mayLackVotes
@@ -184,13 +186,13 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
   });
   return html`
     ${report.passed ? headline : explained(report)}
-    ${report.unproven && !report.first ? adminOffer() : nothing}
+    ${isIncomplete ? adminOffer() : nothing}
     ${report.recoveries.map(recoveryNotice)}
     ${report.passed && report.forks ? notice({ text: t("check.forked") }) : nothing}
     ${state.ballot ? ballotNotice(state.ballot) : nothing}
     ${mayLackVotes && state.ballot?.found === "missing" ? html`<p>${t("ballot.missing.restored")}</p>` : nothing}
     ${ending ? recordScope(report) : scope(report, meant(opened, wanted))}
-    ${report.passed ? electionResults(subjects, meetings, wanted) : nothing}
+    ${isFaultless ? electionResults(subjects, meetings, wanted) : nothing}
     ${trusted(meant(opened, wanted), state.fingerprint, (fingerprint) => change({ fingerprint }))}
     ${report.skipped ? html`<p class="soft">${t("check.skipped.newer")}</p>` : nothing}
     ${report.skipped_kinds ? html`<p class="soft">${t("check.skipped.kinds", { kinds: report.skipped_kinds.map(({ kind }) => kind).join(", ") })}</p>` : nothing}

@@ -19,7 +19,7 @@ import { isNamed } from "../lib/scheme/name.mjs";
 
 /** @param {AuditState} state @param {Report} report */
 export const shownElections = (state, report) =>
-  report.elections.map((audited) => shown(state, audited, report.passed));
+  report.elections.map((audited) => shown(state, audited, !report.first));
 
 /**
  * An election's questions, and the count that was made again and is the published one.

@@ -122,7 +122,7 @@ const electionHeading = () => html`
 function eventsSection(chain) {
   const { error, isLoading, isPaused } = chain.timeline;
   const refusal = error instanceof Refused ? error.refusal : "";
-  if (isStranger(error)) return signInSection(explain(error).text);
+  if (isStranger(error)) return signInSection(election ? explain(error).text : t("log.stranger"));
   if (isSignedOut(error)) return signInSection(t("log.members"));
   if (election && (refusal === "UnknownElection" || refusal === "BadParameter")) {
     return notice({ kind: "warn", text: t("log.timeline.unknown") });

@@ -82,7 +82,8 @@ async def test_without_the_flag_an_admin_gets_an_extract_and_a_rebuild_names_the
     admin, file = await town.account(password=True), tmp_path / "extract.ballots"
     await town.cluster.grant(admin.email, "admin")
     await town.open_for([admin.email])
-    assert "(an extract)" in (await replay("export", node.url, file, "--email", admin.email)).stdout
+    output = (await replay("export", node.url, file, "--email", admin.email)).stdout
+    assert "(an extract)" in output and "every election that you may read" in output
     refused = await replay("rebuild", file)
     assert refused.exit_code == 3 and "--admin" in refused.output and "ballot operator export" in refused.output
 

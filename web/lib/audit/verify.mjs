@@ -109,7 +109,7 @@ function show(file, report) {
   else if (isIncomplete(report)) {
     console.log(
       `All that is shown is right. But ${report.unproven} withheld entries are older than labels, so nothing proves that ` +
-        "they belong to other elections. Only the full export settles that: ask an admin for it.",
+        "they belong to other elections. Only the whole log settles that: ask an admin to audit it.",
     );
     console.log(`audit: incomplete${reservation}`);
   } else console.log(`audit: ${report.passed ? "PASS" : "FAIL"}${reservation}`);

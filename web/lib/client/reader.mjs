@@ -47,7 +47,7 @@ export class Reader {
 
   /** { entries, last }: an election's extract from entry `first` on, as `cursor.mjs` reads it. */
   page(first, election) {
-    return this.#reaching(`entries?from=${first}&election=${base64url(election)}`, first, true);
+    return this.#reaching(`entries?from=${first}&election=${base64url(election)}&widen=1`, first, true);
   }
 
   /** The entries with lists of members, from `first` on and within the first `size`, in order. */

@@ -155,7 +155,7 @@ export class AuditedLog {
       return waiting.finally(() => clearTimeout(timer));
     };
     try {
-      const path = `/api/ledger/export?election=${this.#id}&from=${before + 1}`;
+      const path = `/api/ledger/export?election=${this.#id}&widen=1&from=${before + 1}`;
       const response = await watched(this.#account.ask("GET", path, undefined, {}, { signal: stalled.signal }));
       const last = Number(response.headers.get("Ledger-Index"));
       const extract = response.headers.get("Ledger-Extract") ?? "";
