@@ -49,12 +49,16 @@ async def test_exclusions_follow_the_motion_until_the_amendment_opens(committee,
     main = await contract(committee)
     ada, bo, cy = await main.voter_ids()
     await exclude(main, ada)
-    amendment = await amend(main, inherits=True)
+    amendment = await amend(main)
     nested = await amend(amendment)
     await exclude(main, bo)
     await lift(main, ada)
     assert await excluded(amendment) == await excluded(nested) == {bo}
-    assert await excluded(await amend(main)) == await excluded(await amend(amendment, inherits=False)) == set()
+    assert (
+        await excluded(await amend(main, inherits=False))
+        == await excluded(await amend(amendment, inherits=False))
+        == set()
+    )
     assert (await refused(lift(amendment, bo))).refusal == "BadAgenda"
 
     await amendment.open()
@@ -73,7 +77,7 @@ async def test_exclusions_follow_the_motion_until_the_amendment_opens(committee,
 async def test_a_further_round_inherits_from_the_repeat_of_its_motion(committee):
     main = await contract(committee)
     ada, bo, cy = await main.voter_ids()
-    amendment = await amend(main, {"needs": ">=2/3", "further_rounds": [{"needs": ">1/2"}]}, inherits=True)
+    amendment = await amend(main, {"needs": ">=2/3", "further_rounds": [{"needs": ">1/2"}]})
     await amendment.open()
     await amendment.count(4)
     second = await amendment.make("/second-round")
@@ -87,7 +91,7 @@ async def test_a_further_round_inherits_from_the_repeat_of_its_motion(committee)
 async def test_the_leader_refuses_an_opening_that_a_change_on_the_motion_overtook(committee, is_lifted):
     main = await contract(committee)
     ada, bo, cy = await main.voter_ids()
-    amendment = await amend(main, inherits=True)
+    amendment = await amend(main)
     if is_lifted:
         await exclude(main, bo)
     record = Services.record
@@ -110,18 +114,18 @@ async def test_heads_and_the_casting_vote_are_inherited_but_not_the_majority(com
         return (await vote.get())["questions"][0].get("rules", {})
 
     main = await contract(committee, count_by="heads", ties="decide")
-    assert await rules(await amend(main)) == {}
-    assert await rules(await amend(main, inherits=True)) == {"count_by": "heads", "ties": "decide"}
+    assert await rules(await amend(main, inherits=False)) == {}
+    assert await rules(await amend(main)) == {"count_by": "heads", "ties": "decide"}
     own_rules = {"count_by": "weight", "needs": ">=2/3"}
-    assert await rules(await amend(main, own_rules, inherits=True)) == own_rules
+    assert await rules(await amend(main, own_rules)) == own_rules
     await main.patch(questions=[motion("The contract", count_by="heads", needs=">=3/4")])
     contests = [contest("Less", "Yes", "No", method="motion")]
-    amendment = await committee.add_vote(main.meeting, contests=contests, amends=main.id, inherits=True)
+    amendment = await committee.add_vote(main.meeting, contests=contests, amends=main.id)
     assert await rules(amendment) == {"count_by": "heads"}
 
 
 async def test_a_reworded_repeat_keeps_the_inherited_rules(committee):
-    amendment = await amend(await contract(committee, count_by="heads", ties="decide"), inherits=True)
+    amendment = await amend(await contract(committee, count_by="heads", ties="decide"))
     await amendment.open()
     repeat = await amendment.make("/annul", reason="A typo.", repeat={"questions": [motion("Much more pay")]})
     assert (await repeat.get())["questions"][0]["rules"] == {"count_by": "heads", "ties": "decide"}
@@ -130,7 +134,7 @@ async def test_a_reworded_repeat_keeps_the_inherited_rules(committee):
 async def test_an_exclusion_from_the_motions_further_round_is_inherited(committee):
     main = await contract(committee, needs=">=2/3", further_rounds=[{"needs": ">1/2"}])
     ada, bo, cy = await main.voter_ids()
-    amendment = await amend(main, inherits=True)
+    amendment = await amend(main)
     await main.open()
     await main.count(4)
     await exclude(await main.make("/second-round"), bo)
@@ -142,20 +146,22 @@ async def test_a_corrected_member_makes_no_difference_between_the_exclusions(com
     main = await contract(committee)
     member, *_ = await main.voter_ids()
     await exclude(main, member)
-    await amend(main, inherits=True)
+    await amend(main)
     await committee.ask("PATCH", f"/elections/{main.meeting}/roll/{member}", {"email": "new@example.org"})
     assert "exclusions_differ" not in str(await open_business(committee, main.meeting))
 
 
-@pytest.mark.parametrize(("scheme", "has_codes"), [("blind", True), ("mixnet", False)])
-async def test_an_inherited_exclusion_reaches_a_proxy_in_secret_votes(town, scheme, has_codes):
+@pytest.mark.parametrize(
+    ("scheme", "has_codes", "by_hand"),
+    [("blind", True, False), ("mixnet", False, False), ("blind", False, True), ("blind", True, True)],
+)
+async def test_an_inherited_exclusion_reaches_a_proxy_in_secret_votes(town, scheme, has_codes, by_hand):
     holder, bo, cy = map(Owner, ("Ada", "Bo", "Cy"))
     assembly = await Assembly.begun(town, holder, [bo, cy], scheme, has_codes=has_codes)
     main = await assembly.chair.add_vote({"questions": [motion("The contract")]})
-    amendment = await assembly.chair.add_vote(
-        {"questions": [motion("More pay")], "amends": b64(main), "inherits": True}
-    )
+    amendment = await assembly.chair.add_vote({"questions": [motion("More pay")], "amends": b64(main)})
     await assembly.chair.exclude(main, unb64(bo.id), REASON)
-    await assembly.open(amendment)
+    await (assembly.open_by_hand(amendment, [holder, cy]) if by_hand else assembly.open(amendment))
     assert {voter["id"] async for voter in assembly.organiser.voters(amendment)} == {holder.id, cy.id}
-    await assembly.organiser.cancel(amendment)
+    if not by_hand:
+        await assembly.organiser.cancel(amendment)
