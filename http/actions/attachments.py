@@ -30,7 +30,7 @@ async def attach(
     services: Services, user: bytes, election: bytes, name: str, content: bytes, private: bool | None = None
 ) -> None:
     """The file is stored before the draft names it, so no draft names half a file. Without `private`, a new file is
-    public, and a known one stays as it is. Raises Refused, DefinitionError.
+    private, and a known one stays as it is. Raises Refused, DefinitionError.
     """
     attachment = await asyncio.to_thread(attachment_of, trimmed(without_controls(name)), content)
 
@@ -147,7 +147,7 @@ async def _read(services: Services, row: queries.ElectionRow, attachment: Attach
 async def _amendment(
     services: Services, user: bytes, election: bytes, change: ListChange, privacy: Mapping[str, bool] | None = None
 ) -> c.AmendElection | None:
-    """`privacy` says by hash whether files are private from now on. None if nothing changes.
+    """`privacy` says by hash whether files are private from now on. A new one is by default. None if nothing changes.
 
     Raises Refused, DefinitionError.
     """
@@ -158,8 +158,9 @@ async def _amendment(
         raise Refused("NotADraft", f"the election is {row.status}, so its attachments are fixed")
     before = await services.ask(services.draft, row)
     attachments = change(before.attachments or [])
-    is_private = {**dict.fromkeys(before.private_attachments or (), True), **(privacy or {})}
-    private = [listed.sha256 for listed in attachments if is_private.get(listed.sha256)]
+    was_private = {file.sha256: file.sha256 in (before.private_attachments or ()) for file in before.attachments or ()}
+    is_private = {**was_private, **(privacy or {})}
+    private = [file.sha256 for file in attachments if is_private.get(file.sha256, True)]
     after = replace(before, attachments=attachments or UNSET, private_attachments=private or UNSET)
     if after == before:
         return None

@@ -36,7 +36,8 @@ class Attachments(Routes):
         election: bytes,
         name: Annotated[Text, doc("What voters see the file as.")],
         private: Annotated[
-            Flag | None, doc("`1`: only the roll and the committee can download it. By default a new file is public.")
+            Flag | None,
+            doc("`0` publishes it. By default a new file is only for the roll and the committee."),
         ] = None,
     ) -> ElectionView:
         """Attach a PDF to a draft or a meeting.

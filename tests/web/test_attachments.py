@@ -179,7 +179,6 @@ async def test_a_private_file_is_for_the_roll_and_the_committee_until_it_is_publ
     chair = await town.organiser.call_meeting("Annual meeting", audience="everyone")
     await town.organiser.upload_roll(chair.meeting, [voter.account.email, "present@attached.example"])
     await town.organiser.attach(chair.meeting, "Agenda", AGENDA)
-    await api.ask("PATCH", path_of(chair.meeting, AGENDA) + "&private=1")
     shown = await town.organiser.attach(chair.meeting, "The agenda", AGENDA)
     assert shown["private_attachments"] == [hashlib.sha256(AGENDA).hexdigest()], "sent again, it stays private"
     assert await refusal(api.ask("PATCH", path_of(chair.meeting, BUDGET) + "&private=0")) == "UnknownAttachment"
@@ -201,5 +200,6 @@ async def test_a_private_file_is_for_the_roll_and_the_committee_until_it_is_publ
     copy = await town.organiser.copy(chair.meeting)
     assert copy["private_attachments"] == shown["private_attachments"]
     await api.ask("PATCH", path_of(chair.meeting, AGENDA) + "&private=0")
-    assert await statuses() == [200] * 6
+    await town.organiser.attach(chair.meeting, "Agenda", AGENDA)
+    assert await statuses() == [200] * 6, "sent again, it stays published"
     await chair.end()

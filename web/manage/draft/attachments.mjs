@@ -28,7 +28,7 @@ async function attach(desk, file) {
   const wrong = await fault(file, desk.election.attachments ?? []);
   if (wrong) return desk.refuse(FIELD, t(wrong, { name: file.name }));
   const send = async () => {
-    const path = `${desk.path}/attachments?name=${encodeURIComponent(file.name)}&private=1`;
+    const path = `${desk.path}/attachments?name=${encodeURIComponent(file.name)}`;
     const headers = { "Content-Type": "application/pdf" };
     desk.take(await (await api.ask("POST", path, undefined, headers, { body: file, signal: null })).json());
   };
