@@ -161,7 +161,7 @@ class CodeKeeper:
 
         If a meeting's list was compared, name the `vote` to open.
         """
-        prepared = await self.organiser.prepare_opening(vote or compared.id, merge=True)
+        prepared = await self.organiser.prepare_opening(vote or compared.id)
         present = {line["id"] async for line in self.organiser.voters(vote)} if vote else None
         with doubting("the opening shown does not parse"):
             document, digests = unb64(prepared["definition"]), unb64(prepared["digests"])

@@ -78,8 +78,8 @@ class RollCall:
         return c.OpenMeetingVote(opening.election, opening.organiser, self.meeting_version, roll, opening)
 
 
-async def call_roll(services: Services, row: queries.ElectionRow, user: bytes, *, may_merge: bool) -> RollCall | None:
-    """None unless this is a meeting's vote that waits to be opened. `may_merge` is as for `prepare` in `opening.py`.
+async def call_roll(services: Services, row: queries.ElectionRow, user: bytes) -> RollCall | None:
+    """None unless this is a meeting's vote that waits to be opened.
 
     Raises Refused (IsAMeeting, MeetingNotBegun, MeetingEnded, VoteRunning, RollEmpty, RollTooLarge, DraftChanged),
     Unavailable.
@@ -106,7 +106,7 @@ async def call_roll(services: Services, row: queries.ElectionRow, user: bytes, *
     voters = await _voters(services, listed.election, vote.election, entitled)
     drafted = decode_draft(draft)
     async with services.reading() as connection:
-        planned = await planned_moves(services, connection, vote, drafted) if may_merge or not drafted.way else {}
+        planned = await planned_moves(services, connection, vote, drafted)
     if moves := await merge_classes(services, listed, user, planned):
         voters = await in_turns(lambda new: replace(new, group=moves.get(new.franchise, new.franchise).group), voters)
     if drops_weights(drafted):

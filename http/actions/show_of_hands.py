@@ -24,13 +24,7 @@ class SignedHands(NamedTuple):
 
 
 async def open_by_hand(
-    services: Services,
-    user: bytes,
-    election: bytes,
-    version: int | None,
-    signed: SignedHands | None,
-    *,
-    may_merge: bool,
+    services: Services, user: bytes, election: bytes, version: int | None, signed: SignedHands | None
 ) -> None:
     """Opens, ticks off and closes, or finishes what an interrupted request began. Raises as `prepare`, and Refused."""
     vote = await services.ask(own_election, election, user)
@@ -38,7 +32,7 @@ async def open_by_hand(
         raise Refused("UnknownMeeting", "only a vote of a meeting can be a show of hands")
     if not vote.eid:
         try:
-            await _open(services, vote, user, version, signed, may_merge=may_merge)
+            await _open(services, vote, user, version, signed)
             return
         except Refused:
             vote = await services.ask(own_election, election, user)
@@ -48,19 +42,13 @@ async def open_by_hand(
 
 
 async def _open(
-    services: Services,
-    vote: ElectionRow,
-    user: bytes,
-    version: int | None,
-    signed: SignedHands | None,
-    *,
-    may_merge: bool,
+    services: Services, vote: ElectionRow, user: bytes, version: int | None, signed: SignedHands | None
 ) -> None:
     if signed:
         opening = await prepared_command(services, vote, user, signed.eid, signed.opening_order)
         await record_prepared(services, await _command(services, vote, user, opening, signed))
         return
-    make_opening, _ = await prepare(services, vote, user, version, is_signed=False, may_merge=may_merge)
+    make_opening, _ = await prepare(services, vote, user, version, is_signed=False)
 
     async def record() -> None:
         await services.record(await _command(services, vote, user, await make_opening(), None))

@@ -43,12 +43,10 @@ def _digests(leaves: Leaves) -> bytes:
     return b"".join(b"".join(leaf[-HASH_SIZE:] for leaf in part) for part in leaves.parts())
 
 
-async def prepare_opening(
-    services: Services, user: bytes, election: bytes, version: int | None, *, may_merge: bool
-) -> PreparedOpening:
+async def prepare_opening(services: Services, user: bytes, election: bytes, version: int | None) -> PreparedOpening:
     """It takes the place of the one prepared before. Raises as `prepare`, and Refused(NodeKeysMissing)."""
     row = await services.ask(own_election, election, user)
-    make, leaves = await prepare(services, row, user, version, is_signed=True, may_merge=may_merge)
+    make, leaves = await prepare(services, row, user, version, is_signed=True)
     command, name = await with_free_keys(make), _name(row.election)
     await services.deps.redis.set(name, services.deps.vault.seal(c.encode_command(command), name.encode()), ex=WAITS_S)
     return PreparedOpening(B64(command.definition), B64(await asyncio.to_thread(_digests, leaves)))

@@ -1,6 +1,6 @@
 """/api/elections/{id}: opens, closes and cancels an election."""
 
-from typing import Annotated
+from typing import Annotated, Literal
 
 from falcon.asgi import Request
 from msgspec import UNSET, Meta, field
@@ -18,7 +18,7 @@ from ..actions.texts import tidy_text
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.idempotency import claim_key
 from ..plumbing.order_parameter import OrderParameter, order_in
-from ..plumbing.parse import B64, Flag, Input, Nothing, doc
+from ..plumbing.parse import B64, Input, Nothing, doc
 from ..plumbing.problems import Refused
 from ..services import Routes
 from ..views.elections import ElectionView, election_view
@@ -51,6 +51,9 @@ class OpenBody(PrepareBody, frozen=True):
     ] = field(default_factory=list)
 
 
+Merge = Annotated[Literal["1"], doc("Names the default: classes that no question tells apart are merged.")]
+
+
 class OpeningAndClosing(Routes):
     @route(
         f"POST {ELECTION}/opening",
@@ -66,22 +69,18 @@ class OpeningAndClosing(Routes):
         user: bytes,
         election: bytes,
         body: PrepareBody,
-        merge: Annotated[
-            Flag | None,
-            doc(
-                "`1` merges weights and groups that no question tells apart, as happens without a code file. The "
-                "Merkle leaves, and orders for late voters, then have the voter's own class if the definition lists "
-                "it. Otherwise they have the class that gets the same questions, and that has the same weight if any "
-                "of those questions uses weights. `group` in a voter's view and in `…/paper` is then the group of her "
-                "ballot."
-            ),
-        ] = None,
+        merge: Merge = "1",
     ) -> PreparedOpening:
         """Prepare an opening that is to be signed.
 
         Nothing is frozen yet. Compare the definition with what you mean to open, and open within an hour.
+
+        Weights and groups that no question tells apart are merged. So the Merkle leaves, and orders for late voters,
+        have the voter's own class if the definition lists it. Otherwise they have the class that gets the same
+        questions, and that has the same weight if any of those questions uses weights. `group` in a voter's view and
+        in `…/paper` is the group of her ballot.
         """
-        return await prepare_opening(self._services, user, election, body.version, may_merge=merge == "1")
+        return await prepare_opening(self._services, user, election, body.version)
 
     @route(
         f"POST {ELECTION}/open",
@@ -101,9 +100,7 @@ class OpeningAndClosing(Routes):
         election: bytes,
         body: OpenBody,
         order: OrderParameter = UNSET,
-        merge: Annotated[
-            Flag | None, doc("As in `POST …/opening`, if it has a code file and opens without an order.")
-        ] = None,
+        merge: Merge = "1",
     ) -> ElectionView:
         """Freeze the roll and open.
 
@@ -123,13 +120,11 @@ class OpeningAndClosing(Routes):
         if body.by_hand:
             orders = list(map(bytes, body.hand_orders))
             signed = SignedHands(bytes(body.eid or b""), order_in(order), orders) if is_prepared else None
-            await open_by_hand(self._services, user, election, body.version, signed, may_merge=merge == "1")
+            await open_by_hand(self._services, user, election, body.version, signed)
         elif is_prepared:
             await open_prepared(self._services, user, election, bytes(body.eid or b""), order_in(order))
         else:
-            await open_election(
-                self._services, req, user, election, body.version, may_merge=merge == "1", seen_roll=body.roll_version
-            )
+            await open_election(self._services, req, user, election, body.version, seen_roll=body.roll_version)
         return await election_view(self._services, election, user)
 
     @route(

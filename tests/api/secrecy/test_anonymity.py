@@ -400,6 +400,6 @@ async def test_a_meeting_with_codes_splits_a_vote_by_a_small_group_only_if_that_
     assert (await organiser.election(for_masters))["corrections"] == []
     assert await warnings(town, for_all) == []
     assert await hold(for_all) == [""]
-    as_earlier_programs_ask = await organiser.prepare_opening(last)
-    assert await hold(last, election_id(unb64(as_earlier_programs_ask["definition"]))) == ["L1", "L2", "M1"]
+    without_options = await town.ask("POST", f"/api/elections/{b64(last)}/opening", town.organiser_account, {})
+    assert await hold(last, election_id(unb64(without_options.json["definition"]))) == [""]
     await chair.end()

@@ -125,9 +125,10 @@ def test_the_groups_of_a_further_round_must_be_on_the_roll_from_the_start():
 def test_whoever_signs_a_roll_keeps_the_same_groups_apart():
     questions = msgspec.json.encode([motion(conditions=HOUSES[:1])]).decode()
     assert node.evaluate(f"""
-        import {{ canMerge }} from "./web/manage/codes/merging.mjs";
-        for (const groups of [["Clergy", "North"], ["South", "North"]])
-          console.log(canMerge({questions}, groups.map((group) => ({{ weight: 1, group }}))));""") == [False, True]
+        import {{ regrouping }} from "./web/manage/codes/merging.mjs";
+        const regroup = regrouping({{ questions: {questions}, meeting: {{ members: [{{ group: "" }}] }} }});
+        for (const group of ["Clergy", "North"])
+          console.log(JSON.stringify(regroup({{ weight: 1, group }}).group));""") == ["Clergy", ""]
 
 
 def test_only_the_new_rules_ask_for_the_new_version():

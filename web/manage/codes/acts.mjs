@@ -47,8 +47,7 @@ export async function act(desk, name, body = {}, election = desk.election, short
     const version = body.version === undefined ? "" : `${query ? "&" : "?"}version=${body.version}`;
     return api.delete(`${path}/roll/${body.voter}${query}${version}`);
   }
-  if (name === "open")
-    return patiently(`${path}/open${query || (election.organiser_key && !body.eid ? "?merge=1" : "")}`, body);
+  if (name === "open") return patiently(`${path}/open${query}`, body);
   const address = `${path}/${name}${query}`;
   return shortener ? shortForm(address, shortener, (to) => api.post(to, body)) : api.post(address, body);
 }

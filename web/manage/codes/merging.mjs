@@ -24,10 +24,6 @@ function essential(questions, { weight, group = "" }) {
 /** @param {Franchise} franchise */
 const name = ({ weight, group = "" }) => `${Number(weight)} ${group}`;
 
-/** Whether there is anything to merge. @param {Question[]} questions @param {Franchise[]} members */
-export const canMerge = (questions, members) =>
-  new Set(members.map((member) => essential(questions, member))).size < new Set(members.map(name)).size;
-
 /**
  * Returns a function that gives a member the weight and group of their class.
  * @param {{scheme?: string, decimals?: number, questions: Question[]}} definition

@@ -23,7 +23,7 @@ import { fingerprintList } from "../parts/trustee-keys.mjs";
 import { onlyFor } from "../questions/groups.mjs";
 import { act, patiently } from "./acts.mjs";
 import { compared } from "./compared.mjs";
-import { canMerge, merging, regrouping } from "./merging.mjs";
+import { merging, regrouping } from "./merging.mjs";
 import { digitsOf, ordersFor } from "./orders.mjs";
 
 const DIGEST_BYTES = 32;
@@ -39,9 +39,7 @@ export async function openSigned(desk, shown, isByHand = false) {
   const { holders: inFile, leftOut, doubt } = await compared(desk);
   if (inFile.some(({ key }) => !key)) throw new Stopped(t("refused.CodesMissing"));
   if (doubt) throw new Stopped(`${doubt} ${t("codes.unsigned")}`);
-  const listed = inFile.map(({ member }) => member);
-  const mayMerge = desk.meeting ? listed.some(({ group }) => group) : canMerge(shown.questions, listed);
-  const prepared = await patiently(`${path}/opening${mayMerge ? "?merge=1" : ""}`, {});
+  const prepared = await patiently(`${path}/opening`, {});
   const data = unbase64url(prepared.definition);
   const definition = readDefinition(data);
   const scheme = await loadScheme(definition);
