@@ -20,7 +20,16 @@ from ...voting import commands as c
 from ...voting.definitions.document import MAX_INTEGER
 from ...voting.definitions.moment import from_time
 from ...voting.election.closing import ElectionCancelled
-from ...voting.election.mail import CONCLUSION, DATES, DECISION, MEETING_NOTICE, REPEATED, RESULT
+from ...voting.election.mail import (
+    CONCLUSION,
+    DATES,
+    DECISION,
+    INVITATION,
+    MEETING_NOTICE,
+    REPEATED,
+    RESULT,
+    ScheduleResultMail,
+)
 from ...voting.leader.rounds import OpenedRound
 from ..plumbing.limits import Limit
 from ..plumbing.problems import Refused
@@ -104,6 +113,19 @@ async def order_mail(
     recorded = await services.record(c.OrderMail(derive_id(req, user), election, user, kind, text))
     if decode_map(recorded.public)["kind"] not in ((RESULT, DECISION) if kind in (RESULT, DECISION) else (kind,)):
         raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used to order another kind of mail")
+    if kind == INVITATION:
+        await _schedule_result_mail(services, req, user, election)
+
+
+async def _schedule_result_mail(services: Services, req: Request, user: bytes, election: bytes) -> None:
+    """Has the invited voters mailed the result too, unless the organiser has chosen, or announces it herself."""
+    row = await services.ask(own_election, election, user)
+    draft = await services.ask(services.draft, row)
+    is_announced = draft.counts_us == 0 and not draft.paper
+    if row.meeting or is_announced or await services.ask(mail_views.result_mail_choice, election) is not None:
+        return
+    with suppress(Refused):  # The invitations stand, even if the election has just ended.
+        await services.record(ScheduleResultMail(derive_id(req, user, "result"), election, user, wanted=True))
 
 
 async def mail_voter(

@@ -47,7 +47,7 @@ class ResultMail(Input, frozen=True):
 
 
 class ResultMailView(ResultMail, frozen=True):
-    chosen: Annotated[bool, doc("It was turned on at some time, so that `automatic` is not merely the default.")]
+    chosen: Annotated[bool, doc("It was turned on or off at some time, so that `automatic` is not merely the default.")]
     outdated: Annotated[
         bool,
         doc(
@@ -76,7 +76,8 @@ class Mailing(Routes):
     async def schedule_result_mail(self, user: bytes, election: bytes, body: ResultMail) -> ResultMail:
         """Have the result mailed after the count, or announce it yourself.
 
-        The console turns this on when it sends the invitations. Otherwise it is off.
+        Inviting the voters turns it on, unless you have turned it off, or the count waits for you in an election
+        without papers.
         """
         await self._record(ScheduleResultMail(secrets.token_bytes(16), election, user, body.automatic))
         return body

@@ -15,7 +15,6 @@ import { Component } from "../parts/component.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
 import { eventsOf } from "../parts/events.mjs";
 import { electionActions, screenTitle } from "../parts/frame.mjs";
-import { scheduleResultMail } from "../parts/invitations.mjs";
 import { Report } from "../parts/mail.mjs";
 import { awaitsTicks, hasEverybodyVoted, isPaused, isRunning, phaseOf } from "../parts/next.mjs";
 import { Readers } from "../parts/readers.mjs";
@@ -227,7 +226,7 @@ export class Screen extends Component {
     const onYes = () =>
       desk.try(async () => {
         await this.mail.order(kind);
-        if (kind === "invitation") await scheduleResultMail(desk.path, desk.election).then(() => this.deadline.load());
+        if (kind === "invitation") await this.deadline.load(); // The result will be mailed now too.
         this.#ordered = kind;
       });
     const step = { yes: t(`live.${kind}`), text: t(`live.${kind}.text`), mail: { kind }, onYes };

@@ -68,7 +68,7 @@ export class Screen extends Component {
       ${radioButtons(name, menu(`dates.${name}`, ["hand", "time"]), chosen, choose)} ${this.#time(name)}</fieldset>`;
   }
 
-  /** One answer says when, and whether the result is mailed: see `scheduleResultMail`. */
+  /** One answer says when, and whether the result is mailed. */
   #publishing() {
     const { draft, mails } = this.desk;
     const byHand = draft.paper ? "paper" : "organiser";

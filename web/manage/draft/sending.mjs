@@ -4,7 +4,7 @@
 import { folded } from "../../lists/members.mjs";
 import { api } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { inviteTheRest, scheduleResultMail } from "../parts/invitations.mjs";
+import { inviteTheRest } from "../parts/invitations.mjs";
 import { wholeRoll } from "../parts/roll-pages.mjs";
 import { addVoters, areInvited, nothingSent, refusedAs, rollVersion } from "../roll/roll-sending.mjs";
 import { openVote } from "./opening.mjs";
@@ -62,7 +62,6 @@ export async function openAndInvite(desk, election, { invites = true, reason = "
   if (election.eid) await desk.trusteeKeys.requireSameKey(election, election);
   const opened = election.eid ? election : await openVote(desk, election, version);
   if (!invites || (election.eid && (await areInvited(standIn)))) return opened;
-  await scheduleResultMail(standIn.path, opened);
   await inviteTheRest(standIn.path, reason);
   return opened;
 }
