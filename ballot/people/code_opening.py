@@ -93,6 +93,6 @@ def _counting(definition: Definition) -> Iterator[str]:
     for seats in definition.unopposed or ():
         yield f"elected without a vote as {seats.position}: {', '.join(seats.names)}"
     if definition.needs_quorum:
-        yield "without the meeting's quorum it decides nothing"
+        yield "if the meeting has a quorum and misses it, this decides nothing"
     if definition.first_round:
         yield f"a second round of the election {b64(bytes.fromhex(definition.first_round))}"

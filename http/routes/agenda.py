@@ -288,7 +288,7 @@ class Agendas(Routes):
         f"POST {ELECTION}/declare",
         "organiser",
         "UnknownMeeting NotCounted NotADraft NominationsPending BadDefinition DraftChanged MeetingNotBegun "
-        "MeetingEnded MeetingAdjourned VoteRunning AgendaFull",
+        "MeetingEnded MeetingAdjourned VoteRunning AgendaFull NoQuorum",
         example={},
     )
     async def declare_elected(self, user: bytes, election: bytes, body: DeclareBody) -> ElectionView:

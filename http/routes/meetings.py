@@ -68,13 +68,12 @@ class NewVote(VoteBody, frozen=True, forbid_unknown_fields=True):
         VacancyLink | None, doc("Makes it a by-election, so that the minutes no longer call those seats open.")
     ] = None
     inherits: Annotated[
-        bool | None,
+        bool,
         doc(
             "With `amends`: whoever is excluded from the motion when this opens is excluded from it too. Unless its "
-            "rules say otherwise, it also gets the motion's counting by heads and casting vote. By default it "
-            "inherits only if the motion is itself an amendment that does."
+            "rules say otherwise, it also gets the motion's counting by heads and casting vote."
         ),
-    ] = None
+    ] = True
 
 
 class QuorumChange(QuorumBody, frozen=True, forbid_unknown_fields=True, kw_only=True):
@@ -280,12 +279,13 @@ class Meetings(Routes):
         await resume_meeting(self._services, req, user, election)
         return await meeting_view(self._services, req, election, user)
 
-    @route(f"POST {MEETING}/end", "organiser", "VoteRunning NominationsPending BadDefinition", appends=True)
+    @route(f"POST {MEETING}/end", "organiser", "VoteRunning NominationsPending BadDefinition NoQuorum", appends=True)
     async def end_meeting(self, req: Request, user: bytes, election: bytes, body: Nothing) -> MeetingView:
         """End the meeting for good.
 
         Items that need no vote become final, and the rest of the agenda is dropped. A count that is under way goes on.
         It is refused while such an item waits for its ballot to be confirmed, or would be somebody's second office.
+        If a binding quorum is missing, the unopposed who were not declared are not elected: their items are dropped.
         """
         await end_meeting(self._services, req, user, election)
         return await meeting_view(self._services, req, election, user)

@@ -19,8 +19,9 @@ from ...voting.drafts.draft import ElectionDraft, with_contests, with_half_rule,
 from ...voting.drafts.questions.as_contests import with_people_recognised
 from ...voting.election.book import Denied
 from ...voting.election.drafts import AmendElection
-from ...voting.election.meetings import MeetingBegan
+from ...voting.election.meetings import EndMeeting, MeetingBegan
 from ...voting.election.nominations import ACCEPTED, BallotFilled
+from ...voting.election.unopposed import DeclareUnopposed
 from ...voting.election.vote_opening import OpenMeetingVote
 from ...voting.further_rounds.next_round import seats_at_stake
 from ...voting.further_rounds.standing import ContestStanding
@@ -40,6 +41,7 @@ from ..elections import corrections, nominations, queries
 from ..elections.queries import ElectionRow
 from ..elections.rounds import family_of
 from ..meetings import meetings
+from ..meetings.declarations import inquorate_items
 from .decisions import rulings_of
 from .nominee_lines import with_nominees_shown
 
@@ -265,4 +267,10 @@ async def leader_check(connection: Connection, private: PrivateReader, command: 
         await asyncio.to_thread(check_command, command, sources)
     except Denied as denied:
         return LeaderCheck(sources, denied.refusal)
+    if isinstance(command, DeclareUnopposed | EndMeeting):
+        items = await inquorate_items(connection, sources)
+        if command.election in items or (items and isinstance(command, EndMeeting)):
+            return LeaderCheck(
+                sources, Refusal("NoQuorum", "without the meeting's quorum, nobody is elected unopposed")
+            )
     return LeaderCheck(sources)

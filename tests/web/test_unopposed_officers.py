@@ -63,8 +63,20 @@ async def test_with_one_office_each_the_editor_says_when_there_is_a_vote_after_a
         await look(sue.page, "unopposed-with-one-office")
 
 
-async def test_the_chair_is_warned_before_a_meeting_without_its_quorum_elects_them(club, console):
-    meeting = await meeting_with_officers(club.town, quorum=3, needs_quorum=True)
+async def test_the_chair_is_told_that_a_meeting_without_its_quorum_elects_nobody(club, console):
+    meeting = await meeting_with_officers(club.town, quorum=3)
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await says(page, "nobody can be declared elected now")
+        await expect(page.get_by_role("button", name="Declare elected")).to_have_count(0)
+        await look(page, "unopposed-without-quorum")
+        await press(page, "End or adjourn")
+        await expect(page.locator(".left-open .fate")).to_contain_text(["they are not elected"] * 2)
+        await look(page, "ending-without-quorum")
+
+
+async def test_the_chair_is_warned_before_a_meeting_elects_them_without_a_quorum_that_is_not_binding(club, console):
+    meeting = await meeting_with_officers(club.town, quorum=3, needs_quorum=False)
     async with console.at(f"{meeting}/room") as sue:
         page = sue.page
         await says(page, "Whoever you declare is elected all the same.")

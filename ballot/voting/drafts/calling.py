@@ -35,7 +35,7 @@ Detail = Annotated[str, msgspec.Meta(max_length=MAX_TITLE)]
 
 
 class QuorumBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True):
-    """A meeting's quorum is shown, and stated for each vote. It binds the votes only with `needs_quorum`."""
+    """A meeting's quorum is shown, and stated for each vote. It binds the votes, unless `needs_quorum` is false."""
 
     quorum: Annotated[
         Quorum,
@@ -64,7 +64,7 @@ class MeetingBody(QuorumBody, frozen=True, forbid_unknown_fields=True, kw_only=T
     chair: Detail = ""
     minute_taker: Detail = ""
     scheme: SchemeChoice = DEFAULT_SCHEME
-    needs_quorum: NeedsQuorum = False
+    needs_quorum: NeedsQuorum = True
     one_office: Annotated[bool, doc("Whoever wins one vote is left out of the later ones.")] = False
 
     @property

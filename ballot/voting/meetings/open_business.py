@@ -285,7 +285,8 @@ class _Meeting:
         answers = [BusinessWarning("members_answered", members=answered)] if answered else []
         if vote.draft.needs_no_vote:
             if not vote.is_declared and any(position.names for position in vote.unopposed):
-                yield BusinessEntry("declare", vote.id, vote.id, warnings=answers + obstacle)
+                quorum = [BusinessWarning("no_quorum")] if vote.lacks_quorum else []
+                yield BusinessEntry("declare", vote.id, vote.id, warnings=quorum + answers + obstacle)
             return
         continued = next((contest for contest in self._contests if vote.continues(contest.decision)), None)
         offices = self._earlier_offices(on_ballot(vote.draft), continued) if vote.draft.across_meeting else []

@@ -143,6 +143,7 @@ async def test_a_later_quorum_changes_no_earlier_verdict_or_declaration(committe
     await room.resume(1, 2)
     assert await room.hold(await room.add_vote(motion("That the fee be raised"))) == "no_quorum"
     treasurer = await committee.add_vote(room.id, contests=[contest("Treasurer", "Bo", unopposed=True)])
+    await Vote(committee, room.id).patch(needs_quorum=False)
     await treasurer.post("/declare")
 
     results = await early.get("/results")

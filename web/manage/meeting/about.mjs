@@ -32,7 +32,7 @@ export class Screen {
     const places = Object.fromEntries(
       begunSittings(desk.meeting).map((sitting) => [placeField(sitting), sitting.place]),
     );
-    const draft = desk.draft ?? { ...blank(api.user.email), title: this.#typed?.title ?? "" };
+    const draft = desk.draft ?? { ...blank(api.user.email), title: this.#typed?.title ?? "", needs_quorum: true };
     this.desk = desk;
     // It has all of a new meeting. Of one that exists, it has only what is not in the draft, which is edited at the desk.
     /** @type {Form<Record<string, any>>} */

@@ -6,6 +6,7 @@ import { icon, linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { proxyWarning } from "./proxy-warnings.mjs";
+import { lacksBindingQuorum } from "./warnings.mjs";
 
 /** @import { Steps } from "./steps.mjs" */
 
@@ -26,13 +27,16 @@ export function endingCard(steps, adjournment) {
   const { business, desk } = steps;
   const { subjects, meeting } = business;
   const kinds = subjects.map((id) => business.entriesOf(id)[0].kind);
-  const entries = subjects.map((id, number) =>
-    line(steps, id, t(`desk.left.${kinds[number]}`), t(`desk.fate.${kinds[number]}`)),
-  );
+  const entries = subjects.map((id, number) => {
+    const kind = kinds[number];
+    const isDropped = kind === "declare" && lacksBindingQuorum(steps, business.entriesOf(id));
+    return line(steps, id, t(`desk.left.${kind}`), t(isDropped ? "desk.fate.inquorate" : `desk.fate.${kind}`));
+  });
   const vacancies = business.open.vacancies.map(({ vote, seats }) =>
     line(steps, vote, t("desk.left.vacant", { count: seats }), t("desk.fate.vacant")),
   );
-  const electsWithoutQuorum = kinds.includes("declare") && meeting.presence.has_quorum === false;
+  const electsWithoutQuorum =
+    kinds.includes("declare") && meeting.presence.has_quorum === false && !desk.election.needs_quorum;
   const mayMove = !(desk.isObserver || business.runningVote) && meeting.presence.has_quorum !== false;
   const move = mayMove ? linkButton(t("sitting.move"), adjournment.move) : nothing;
   const isDone = !subjects.length;

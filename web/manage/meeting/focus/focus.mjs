@@ -24,7 +24,7 @@ import { FloorNomination } from "./floor-nomination.mjs";
 import { HeldVote } from "./held-vote.mjs";
 import { OpenVote } from "./open-vote.mjs";
 import { WaitingVote } from "./waiting-vote.mjs";
-import { obstaclesIn } from "./warnings.mjs";
+import { lacksBindingQuorum, obstaclesIn, warningsOf } from "./warnings.mjs";
 import { answeredWarning } from "./without-rivals.mjs";
 
 /**
@@ -175,11 +175,11 @@ export class Focus {
       business.choose(vote.id);
       await api.post(`/api/elections/${vote.id}/declare`, { version: vote.version });
     };
-    const lacksQuorum = isDue && business.meeting.presence.has_quorum === false;
-    const obstacles = obstaclesIn(business.entriesOf(vote.id)).map((obstacle) =>
-      this.waiting.obstacles.notice(obstacle, vote),
-    );
-    const mayDeclare = isDue && !business.runningVote;
+    const entries = business.entriesOf(vote.id);
+    const lacksQuorum = warningsOf(entries, "no_quorum").length > 0;
+    const isBarred = lacksBindingQuorum(steps, entries);
+    const obstacles = obstaclesIn(entries).map((obstacle) => this.waiting.obstacles.notice(obstacle, vote));
+    const mayDeclare = isDue && !isBarred && !business.runningVote;
     return {
       tag: { text: t(isDue ? "desk.tag.undeclared" : "agenda.no_vote") },
       body,
@@ -188,7 +188,9 @@ export class Focus {
         obstacles,
         answeredWarning(steps, vote),
         steps.runningNotice(),
-        lacksQuorum ? notice({ kind: "warn", text: t("desk.declare.inquorate") }) : nothing,
+        lacksQuorum
+          ? notice({ kind: "warn", text: t(isBarred ? "refused.NoQuorum" : "desk.declare.inquorate") })
+          : nothing,
       ],
       tools: [isFixed ? nothing : this.amendLink(vote), ruling, this.#dropLink(vote)],
       buttons: mayDeclare

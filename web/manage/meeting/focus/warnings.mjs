@@ -22,6 +22,10 @@ export const obstaclesIn = (entries) => warningsOf(entries, "obstacle").flatMap(
 export const lotNotice = (entries) =>
   warningsOf(entries, "lot").length ? notice({ kind: "warn", text: t("desk.lot") }) : nothing;
 
+/** Tells whether a binding quorum is missing for these entries. @param {Steps} steps @param {Entry[]} entries */
+export const lacksBindingQuorum = ({ desk }, entries) =>
+  desk.election.needs_quorum && warningsOf(entries, "no_quorum").length > 0;
+
 /** @param {Steps} steps @param {Entry[]} entries */
 export function quorumNotice({ desk }, entries) {
   const text = t(desk.election.needs_quorum ? "chair.inquorate.binding" : "chair.inquorate");
