@@ -34,4 +34,5 @@ def export_command(url: str, file: Path, election: bytes, email: str | None, adm
         done = download(url, file, partial(bar.show, "entries"), election)
     say(f"{file}: {file.stat().st_size} bytes, {done.count} entries" + (" (an extract)" if done.extract else ""))
     if email and not election:
-        say("It has every election that you may read. To pass on only one of them, export it with --election ID.")
+        scope = "that you may read" if done.extract else "on the server"
+        say(f"It has every election {scope}. To pass on only one of them, export it with --election ID.")

@@ -73,6 +73,20 @@ async def test_a_voter_checks_her_extract_and_an_admin_the_whole_log(club):
         await expect(page.get_by_text(EXTRACT)).to_have_count(0)
 
 
+async def test_an_admin_who_is_refused_as_a_voter_checks_as_an_admin(club):
+    _, election = await counted_election(club, "The board's secret")
+    admin, url = await club.account(password=True), club.cluster.nodes[0].url
+    await club.cluster.grant(admin.email, "admin")
+    async with browser() as chromium, device(chromium, "phone", f"{url}/check/#{election}") as page:
+        await page.get_by_role("button", name="Check everything").click()
+        await sign_in(page, club, admin.email)
+        await expect(page.get_by_text("no part in this vote")).to_be_visible()
+        await pictures(page, "check-refused-admin")
+        await page.get_by_role("button", name="as an admin").click()
+        await sign_in_with_password(page, club, admin.email)
+        await expect(page.locator(".levels .passed")).to_have_count(5)
+
+
 async def test_the_ledger_shows_a_voter_her_own_events_and_verifies_them_across_the_gaps(club):
     await counted_election(club, "The board's secret")
     voter, _ = await counted_election(club, "Harbour fees")

@@ -247,10 +247,10 @@ async def test_a_motion_keeps_its_majority_and_voters_when_it_is_published(conso
         await press(page, "Review")
         await press(page, "Change: Readers")
         await confirm(page, "Publish")
-        await says(page, "Once it opens, anybody with the link can read it.")
+        await says(page, "Once it opens, anybody can read it.")
         await page.click(".headline a")
         await page.wait_for_selector(".summary")
-        await says(page, "1 voter", "Once it opens, anybody with the link can read it.")
+        await says(page, "1 voter", "Once it opens, anybody can read it.")
         [motion] = await questions_on(page, console.town)
     assert motion["rules"] == {"needs": ">=2/3"}
 

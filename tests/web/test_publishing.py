@@ -10,6 +10,7 @@ from tests.stories.people import press
 from tests.support.pages.club import Club
 from tests.support.pages.editor import look
 from tests.support.town import FRUIT
+from tests.support.waiting import PATIENCE_S
 from tests.web.console import signed_in
 from tests.web.controls import choose_from_menu
 from tests.web.result import result_action
@@ -17,7 +18,7 @@ from tests.web.result import result_action
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 UNPUBLISHED = "Only its voters, officials and admins can open its pages."
-BY_LINK = "Published: anybody with the link can read it."
+PUBLISHED = "Published: anybody can read it."
 LOG = "Anybody on the internet can download"
 DIALOG = "dialog#readers[open]"
 
@@ -94,7 +95,7 @@ async def test_a_draft_is_published_on_its_summary_and_taken_back_in_its_review(
         page = sue.page
         await ask(page)
         await answer(page, "Publish")
-        await expect(row(page)).to_contain_text("Once it opens, anybody with the link can read it.")
+        await expect(row(page)).to_contain_text("Once it opens, anybody can read it.")
         assert await audience_of(town, election) == "everyone"
         await look(page, "summary")
         await press(page, "Review")
@@ -116,7 +117,7 @@ async def test_an_open_vote_is_published_and_listed_but_its_correction_is_not(to
         await look(page, "dashboard")
         await ask(page)
         await answer(page, "Publish")
-        await expect(page.locator(".readers")).to_contain_text(BY_LINK)
+        await expect(page.locator(".readers")).to_contain_text(PUBLISHED)
         await sue.show(f"{b64(election)}/results")
         await ask(page, "front page")
         await answer(page, "Save")
@@ -140,9 +141,18 @@ async def test_a_result_says_who_can_open_its_link_until_it_is_published(town, c
         await expect(page.locator(".result-sheet")).to_contain_text("Voters can sign in to see all figures")
         await ask(page)
         await answer(page, "Publish")
-        await expect(page.locator("#announcement")).to_contain_text(BY_LINK)
+        await expect(page.locator("#announcement")).to_contain_text(PUBLISHED)
         await expect(page.locator(".result-sheet")).to_contain_text("All figures are here")
     assert (await town.ask("GET", f"/api/elections/{b64(election)}/results")).status == 200
+
+
+async def test_an_open_result_learns_that_it_was_published_elsewhere(town, console):
+    election = await town.open_for(["ann@boat.example"])
+    await town.counted(election)
+    async with console.at(f"{b64(election)}/results") as sue:
+        await expect(sue.page.locator("#open-readers")).to_have_text("Publish")
+        await town.organiser.change_audience(election, "everyone")
+        await expect(sue.page.locator(".readers")).to_contain_text(PUBLISHED, timeout=PATIENCE_S * 1000)
 
 
 async def test_a_new_meeting_is_published_as_a_whole_and_taken_back_after_its_end(town, console):
@@ -157,7 +167,7 @@ async def test_a_new_meeting_is_published_as_a_whole_and_taken_back_after_its_en
         await ask(page)
         await expect(page.locator(DIALOG)).to_contain_text("every vote and round of the meeting")
         await answer(page, "Publish")
-        await expect(row(page)).to_contain_text(BY_LINK)
+        await expect(row(page)).to_contain_text(PUBLISHED)
         assert await audience_of(town, meeting) == "everyone"
         await look(page, "meeting")
         await town.organiser.upload_roll(meeting, ["ann@meeting.example"])

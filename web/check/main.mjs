@@ -160,7 +160,8 @@ function running() {
 function outcome({ report, elections, meetings, hasSkipped, seconds, problem, detail, refusal }) {
   if (isOutsider(refusal)) {
     const text = t(refusal === "NotAReader" ? "refused.NotAReader" : "check.members");
-    return html`${notice({ text })}${signIn?.view()}`;
+    if (state.adminEntrance) return adminOffer();
+    return html`${notice({ text })}${signIn?.view()}${refusal === "NotAReader" ? adminOffer() : nothing}`;
   }
   if (!report) {
     const retry = html`<div class="actions">${button(t("check.again"), { kind: "main", onClick: everything })}</div>`;

@@ -74,7 +74,7 @@ export class Screen extends Component {
   /** Tells whether anything was read. An open dialog for rulings is left alone, since the nodes refuse an outdated one. */
   async #lookForNews() {
     const isDue = this.#results.tally && !this.#rulings.dialog.isOpen && Date.now() - this.#comparedAt > FRESH_MS;
-    if (isDue && (await this.#followDecision())) return true;
+    if (isDue && ((await this.#followDecision()) || (await this.#followAudience()))) return true;
     return this.#mail.isStale && this.#mail.load().then(() => true);
   }
 
@@ -85,6 +85,15 @@ export class Screen extends Component {
     if (version === this.#results.decision_version) return false;
     await this.desk.reload();
     await this.#read();
+    return true;
+  }
+
+  /** Tells whether somebody has published the vote elsewhere, or has taken that back. */
+  async #followAudience() {
+    const { election, path } = this.desk;
+    const { audience } = await api.get(path);
+    if (audience === election.audience) return false;
+    await this.desk.reload();
     return true;
   }
 
