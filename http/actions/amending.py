@@ -19,7 +19,7 @@ from ...voting.candidacies.sources import BallotSources
 from ...voting.drafts.documents import encode_draft
 from ...voting.drafts.draft import ElectionDraft, without_half_rule
 from ...voting.election.book import Denied
-from ...voting.election.drafts import AmendElection
+from ...voting.election.drafts import AmendElection, DraftElection
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election
@@ -90,6 +90,13 @@ async def amendment_of(sources: BallotSources, election: bytes, user: bytes, dra
         draft=await encoded(draft, unfinished=True, is_entered=False),
         version=sources.drafts[election].version,
     )
+
+
+async def record_new_draft(services: Services, election: bytes, user: bytes, draft: bytes) -> None:
+    """Records the draft, unless this request has done so before, perhaps with an earlier release's defaults."""
+    recorded = await services.record(DraftElection(election, user, draft))
+    if not (recorded.new or await services.matches_key()):
+        refuse_other_draft(recorded, draft)
 
 
 def refuse_other_draft(recorded: Answer, draft: bytes) -> None:

@@ -110,7 +110,12 @@ async def order_mail(
     if kind in (DATES, DECISION, CONCLUSION, MEETING_NOTICE):
         await services.ask(own_election, election, user)
         await allow_news(services, resp, election)
-    recorded = await services.record(c.OrderMail(derive_id(req, user), election, user, kind, text))
+    try:
+        recorded = await services.record(c.OrderMail(derive_id(req, user), election, user, kind, text))
+    except Refused as refused:
+        if kind == RESULT and refused.refusal == "MailInProgress":
+            return  # It was scheduled with the invitations, and is on its way.
+        raise
     if decode_map(recorded.public)["kind"] not in ((RESULT, DECISION) if kind in (RESULT, DECISION) else (kind,)):
         raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used to order another kind of mail")
     if kind == INVITATION:

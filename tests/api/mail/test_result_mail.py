@@ -24,6 +24,17 @@ async def test_the_result_follows_an_invitation_unless_it_was_turned_off_before(
     assert len(town.letters(to=address, kind="result")) == (is_invited and not is_declined)
 
 
+async def test_a_script_that_orders_the_result_itself_is_not_refused_and_mails_nobody_twice(town):
+    address = f"member{next(town.numbers)}@example.org"
+    election = await town.open_for([address])
+    await town.organiser.mail(election, "invitation")
+    await town.counted(election)
+    for _ in range(2):
+        await town.organiser.mail(election, "result")
+        await town.settled()
+    assert len(town.letters(to=address, kind="result")) == 1
+
+
 @pytest.mark.parametrize("paper", [False, True])
 async def test_a_count_that_waits_for_the_organiser_is_hers_to_announce_unless_it_waits_for_papers(town, paper):
     election = await town.open_for([f"member{next(town.numbers)}@example.org"], count_waits=True, paper=paper)
