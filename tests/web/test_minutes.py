@@ -273,7 +273,7 @@ async def test_paper_slips_are_a_secret_ballot_and_the_tellers_are_named(town):
 
 async def test_they_follow_proxies_blanks_an_annulled_amendment_and_a_runoff_without_a_quorum(town):
     organiser, members = town.organiser, {name: await town.voter() for name in ("Ada", "Bo", "Cy", "Di")}
-    chair = await organiser.call_meeting("Assembly", scheme="open", proxies=2)
+    chair = await organiser.call_meeting("Assembly", scheme="open", proxies=2, needs_quorum=False)
     await organiser.upload_roll(chair.meeting, [RollMember(name=n, email=v.account.email) for n, v in members.items()])
     question = Question("Chair?", "plurality", SEVEN[:2], 1, {"ties": "open"})
     fees, office = await chair.add_vote(motion("Fees?")), await chair.add_vote({"questions": [to_builtins(question)]})
