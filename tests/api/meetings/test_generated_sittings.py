@@ -22,7 +22,7 @@ from ballot.voting.definitions.definition import election_id
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from tests.support import node
 from tests.support.coded import Coded
-from tests.support.drafting import Committee, Vote, contest
+from tests.support.drafting import Committee, Vote, contest, refused
 from tests.support.meetings import motion, open_business
 from tests.support.minutes import minutes_text
 
@@ -68,7 +68,7 @@ class GeneratedMeeting:
         key = codes.organiser_key(seed) if self.has_codes else None
         self.organiser = Organiser(self.committee.town.organiser_account.api, key)
         self.quorums = [self.rng.choice(QUORUMS[self.unit][1:])]
-        fields = {"quorum": self.quorums[0], "quorum_by": self.unit, "needs_quorum": True, "proxies": 2}
+        fields = {"quorum": self.quorums[0], "quorum_by": self.unit, "proxies": 2}
         fields |= {"way": "code", "organiser_key": key.public.hex()} if key else {}
         self.id = (await self.committee.ask("POST", "/meetings", {"title": "Meeting"} | fields))["id"]
         member_list = Vote(self.committee, self.id)
@@ -131,6 +131,11 @@ class GeneratedMeeting:
         return f"Business {len(self.expectations) + 10}"
 
     async def _declare(self):
+        if self._has_quorum() is False:
+            item = await self.committee.add_vote(self.id, contests=[contest("Auditor", "Bo", unopposed=True)])
+            assert (await refused(item.post("/declare"))).refusal == "NoQuorum"
+            await item.post("/cancel")
+            return
         title = self._title()
         item = await self.committee.add_vote(self.id, contests=[contest(title, "Ada", unopposed=True)])
         await item.post("/declare")

@@ -72,7 +72,7 @@ async def settled(town, chair, rng, number, *, annuls):
 @pytest.mark.parametrize(("seed", "weights", "quorum"), [(0, [1], 4), (5, [1, 2, 45], 7)])
 async def test_every_output_has_the_same_verdict_and_reasons(town, seed, weights, quorum):
     rng = random.Random(seed)
-    chair = await meeting_of(town, rng.choices(weights, k=6), quorum=quorum)
+    chair = await meeting_of(town, rng.choices(weights, k=6), quorum=quorum, needs_quorum=False)
     held = {}
     phones = []
     for number in range(len(QUESTIONS)):
