@@ -39,7 +39,10 @@ class Year:
         self.town, self.name, self.proxies = town, secrets.token_hex(4), proxies
         self.members = [f"{name}-{self.name}@year.example" for name in ("ann", "ben", "cy", "di")]
         self.ann, _, self.cy, self.di = self.members
-        self.versions, self.voted, self.statement, self.is_mailed = [], set(), None, True
+        self.versions = []
+        self.voted = set()
+        self.statement = None
+        self.is_mailed = True
 
     async def begin(self):
         self.owner = await self.town.account()
