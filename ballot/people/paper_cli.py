@@ -47,6 +47,7 @@ def paper() -> None:
       ballot organiser paper voted ELECTION 1042 7            these members handed in a ballot paper
       ballot organiser paper ballots ELECTION ballots.csv     after the close: what the papers say
       ballot organiser paper confirm ELECTION                 a second organiser, if there is one
+      ballot organiser paper none ELECTION                    after the close, if no paper came in
 
     A member is named by number, name, address or id. With voting codes give --codes FILE.
     """
@@ -60,8 +61,7 @@ def paper() -> None:
 def voted(election: bytes, members: tuple[str, ...], undo: bool, **options: Any) -> None:
     """Tick off each MEMBER who has voted on paper in ELECTION. They can then no longer vote online.
 
-    Everybody who can be ticked off is, and the others are named. Tick off before the close: if nobody is, the count
-    begins at once.
+    Everybody who can be ticked off is, and the others are named. It also works after the close, until the count begins.
     """
 
     async def work(held: Keeping) -> dict[str, Any]:
@@ -108,12 +108,15 @@ def ballots(
 
     Write blank or spoilt in place of an answer where a ballot is. If the members differ in weight or group, add the
     columns weight and group; in a named vote, the column member. If another organiser has entered the same ballots,
-    this confirms them.
+    this confirms them. The count then begins, so nobody can be ticked off afterwards.
     """
 
     async def work(held: Keeping) -> dict[str, Any]:
         shown, state = await held.organiser.election(election), await held.organiser.paper(election)
         questions, is_named = msgspec.convert(shown["questions"], list[Question]), is_named_vote(shown.get("scheme"))
+        is_held = shown["count_waits_for"] == "organiser"
+        if is_held and not state["voters"]:
+            raise NotReady("nobody is ticked off: use `ballot organiser paper voted`, or `paper none` if none came in")
         if len(files) != len(questions) and (files or state["voters"]):
             raise NotReady(f"give one file for each question, in their order: {len(questions)}, not {len(files)}")
         piles = _Piles(state["voters"], questions, await voter_finder(held, shown), is_named=is_named)
@@ -137,7 +140,10 @@ def ballots(
             entries = [[batch.voters for batch in entry] for entry in (_entered(state), batches)]
             if not is_named and is_exposed_by_reentry(entries):
                 tell(REENTRY_WARNING)
-        confirm(yes, "Enter them?" if state["needs_confirming"] else "Enter them? Then they cannot be changed")
+        finality = "" if state["needs_confirming"] else ", and cannot be changed"
+        confirm(yes, f"Enter them? Then everybody who reads the election can see them{finality}")
+        if is_held:
+            await held.signer.start_count(election)
         return _state(await held.signer.enter_paper_ballots(election, batches, version=state["version"]))
 
     run(keeping, work, options, _state_text)
@@ -159,6 +165,29 @@ def confirm_ballots(election: bytes, yes: bool, **options: Any) -> None:
             tell(line)
         confirm(yes, "Is that what the papers say? Then it cannot be changed")
         return _state(await held.signer.confirm_paper_ballots(election, unb64(state["entered"]["digest"])))
+
+    run(keeping, work, options, _state_text)
+
+
+@paper.command("none", cls=ElectionCommand, short_help="Say that no paper ballot came in.")
+@election_argument
+@yes_option
+@signing_options
+def none_came_in(election: bytes, yes: bool, **options: Any) -> None:
+    """Start the count of the closed ELECTION without paper ballots."""
+
+    async def work(session: Keeping) -> dict[str, Any]:
+        election_view = await session.organiser.election(election)
+        if ticked := election_view["on_paper"]:
+            raise NotReady(f"members are ticked off ({ticked}): enter their ballots, or take the ticks back")
+        if election_view["count_waits_for"] == "time":
+            raise NotReady(f"the count waits until {election_view['counts_at']}")
+        confirm(yes, "Count without paper ballots? None can be added afterwards")
+        if election_view["count_waits_for"] != "paper":
+            election_view = await session.signer.start_count(election)
+        if election_view["awaits_paper"]:  # A tick was taken back after the close.
+            return _state(await session.signer.enter_paper_ballots(election, []))
+        return {"on_paper": 0, "final": True}
 
     run(keeping, work, options, _state_text)
 

@@ -93,15 +93,16 @@ async def amendment_of(sources: BallotSources, election: bytes, user: bytes, dra
 
 
 async def record_new_draft(services: Services, election: bytes, user: bytes, draft: bytes) -> None:
-    """Records the draft, unless this request has done so before, perhaps with an earlier release's defaults."""
-    recorded = await services.record(DraftElection(election, user, draft))
-    if not (recorded.new or await services.matches_key()):
-        refuse_other_draft(recorded, draft)
+    """Records the draft, unless this request has done so before."""
+    await refuse_other_draft(services, await services.record(DraftElection(election, user, draft)), draft)
 
 
-def refuse_other_draft(recorded: Answer, draft: bytes) -> None:
-    """Refuses an Idempotency-Key that came before with another draft: its sender would think that this one counts."""
-    if recorded.new:
+async def refuse_other_draft(services: Services, recorded: Answer, draft: bytes) -> None:
+    """Refuses an Idempotency-Key that came before with another draft: its sender would think that this one counts.
+
+    The same request passes, although its draft may differ by now in what the server adds.
+    """
+    if recorded.new or await services.matches_key():
         return
     entry = parse(recorded.header, recorded.public)
     if entry.fields.get("draft") != draft and entry.private_digest != private_digest(draft, recorded.salt):

@@ -31,7 +31,7 @@ from ..services import Services, derive_id
 from ..signin.permissions import meeting_row, own_meeting
 from ..views.meetings import LeftBehind
 from .agenda import change_agenda
-from .amending import encoded, refuse_other_draft
+from .amending import encoded, record_new_draft
 from .attachments import copy_attachments
 from .calls import prepare_call
 from .copying import call_of, invite_trustees_again, require_organiser_role
@@ -76,7 +76,7 @@ async def copy_meeting(services: Services, req: Request, user: bytes, source: by
     for draft in votes.drafts.values():
         await _require_acceptable(in_meeting(settings, draft))
 
-    refuse_other_draft(await services.record(c.DraftElection(copy, user, document)), document)
+    await record_new_draft(services, copy, user, document)
     await services.record(c.CallMeeting(derive_id(req, user, "quorum"), copy, user, meeting.quorum, meeting.quorum_by))
     agenda = await services.ask(agenda_at, services.private, meeting.written_at)
     items = tuple(replace(item, id=ids[item.id], notes="") for item in wording.items)

@@ -16,9 +16,10 @@ class Count(Routes):
     async def start_count(
         self, req: Request, resp: Response, user: bytes, election: bytes, body: Nothing, order: OrderParameter = UNSET
     ) -> ElectionView:
-        """Start the count of a closed election that has `count_waits`.
+        """Start the count of a closed election that has `count_waits` or `paper`.
 
-        Before its `counts_at`, that is a public correction. Paper ballots still have to be entered first.
+        Before its `counts_at`, that is a public correction. If members are ticked off, their paper ballots can be
+        entered now, and the count waits for them. If nobody is, this says that none came in.
         """
         await self._record(c.AllowCount(election, user, order_in(order)))
         return await election_view(self._services, election, user)

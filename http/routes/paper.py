@@ -118,8 +118,7 @@ class PaperVotes(Routes):
     ) -> PaperView:
         """Enter all paper ballots after the close, in place of any that were entered before.
 
-        If the count waits for a time or for an organiser, so do they. Unless another organiser has to confirm them, the
-        count begins.
+        Outside a meeting, send `POST …/count` first. Unless another organiser has to confirm them, the count begins.
         """
         await enter_ballots(self._services, req, user, election, body.batches, body.version, order_in(order))
         return await paper_view(self._services, user, election)

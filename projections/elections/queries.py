@@ -10,12 +10,13 @@ from typing import Any
 import msgspec
 from psycopg import sql
 
+from ...ledger.clock import system_time_us
 from ...ledger.format.entry import decode_map
 from ...ledger.format.members import CONF_KINDS, NodeRecord, membership_of
 from ...ledger.raft.quorum import majority
 from ...voting.drafts.draft import Audience, ElectionDraft
 from ...voting.election.committee import Seat
-from ...voting.election.count_gate import WaitReason, count_waits_for
+from ...voting.election.count_gate import WaitReason, count_waits_for, starts_by_itself
 from ...voting.election.interruptions import AfterRestore
 from ...voting.life_cycle import UNCOUNTED, Status
 from ...voting.scheme import DEFAULT_SCHEME, import_from_scheme, schemes, schemes_with_trustees
@@ -137,7 +138,9 @@ class ElectionRow:
             paper_changed_at=self.paper_changed_at,
             paper_final=bool(self.paper_final),
         )
-        return count_waits_for(row) if self.status in UNCOUNTED else None
+        reason = count_waits_for(row) if self.status in UNCOUNTED else None
+        is_overdue = reason == "time" and self.counts_us <= system_time_us()
+        return "organiser" if is_overdue and not starts_by_itself(self.definition or b"") else reason
 
     def seat_of(self, user: bytes) -> Seat | None:
         if user == self.organiser or user in ids_in(self.organisers or b""):

@@ -7,7 +7,8 @@ from typing import Any, LiteralString
 from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
 from ...voting import commands as c
-from ...voting.life_cycle import OPEN, SCHEDULED, Status
+from ...voting.election.count_gate import starts_by_itself
+from ...voting.life_cycle import OPEN, SCHEDULED, UNCOUNTED, Status
 from ..db.rows import Connection
 from ..elections.interruptions import is_paused
 from .duty import POLL_S, DueElection, Duty
@@ -48,6 +49,9 @@ class Schedule(Duty[DueElection]):
         clock = self._node.clock
         now_us = clock.now_us() if self._node.core.role == LEADER else clock.raw_us()
         return _SCHEDULED, (now_us, now_us, now_us)
+
+    def is_due(self, election: DueElection) -> bool:
+        return election.status not in UNCOUNTED or starts_by_itself(election.definition)
 
     async def work(self, connection: Connection, election: DueElection) -> None:
         name, core = election.election, self._node.core

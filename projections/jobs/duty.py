@@ -180,11 +180,15 @@ class Duty[R: DueWork](ABC):
         """The elections that need this work and are not being handled yet."""
         being_served = set(self._served)  # Read before the query, because its answer may already be old for these.
         cursor = await connection.execute(*self.due())
-        due = list(map(self._read, await cursor.fetchall()))
+        due = [row for row in map(self._read, await cursor.fetchall()) if self.is_due(row)]
         found = [row for row in due if row.election not in being_served]
         self._passed_over.update(self._served.intersection(row.election for row in due))
         self._served.update(row.election for row in found)
         return found
+
+    def is_due(self, election: R) -> bool:
+        """Decides what the query cannot see."""
+        return True
 
     def _read(self, columns: dict[str, object]) -> R:
         return msgspec.convert({name: value for name, value in columns.items() if value is not None}, self.row)

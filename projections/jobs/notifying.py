@@ -105,10 +105,9 @@ class Notifying:
 
 def _needs_paper(row: queries.ElectionRow, index: int) -> bool:
     """Tells whether entry `index` has made it the committee's turn to tick off, enter or confirm paper ballots."""
-    if row.count_waits_for == "organiser":
+    if row.count_waits_for in ("time", "organiser"):
         return index == row.closed_at and bool(decode_draft(row.draft or b"").paper)
-    due_at = row.count_allowed_at if row.counts_us else row.closed_at
-    return row.count_waits_for == "paper" and index in (due_at, row.paper_changed_at)
+    return row.count_waits_for == "paper" and index in (row.closed_at, row.paper_changed_at)
 
 
 async def _news(connection: Connection, row: queries.ElectionRow, index: int) -> Kind | None:

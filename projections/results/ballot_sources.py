@@ -15,7 +15,7 @@ from ...voting.candidacies.printed_nominees import with_erased_as_printed
 from ...voting.candidacies.sources import BallotSources, StoredDraft
 from ...voting.contests.model import DraftContest, Nominee
 from ...voting.drafts.documents import decode_draft, is_derived
-from ...voting.drafts.draft import ElectionDraft, with_contests, with_half_rule, without_contests
+from ...voting.drafts.draft import ElectionDraft, with_contests, with_half_rule, with_wait_for_papers, without_contests
 from ...voting.drafts.questions.as_contests import with_people_recognised
 from ...voting.election.book import Denied
 from ...voting.election.drafts import AmendElection
@@ -198,7 +198,9 @@ async def with_ballot(
     `known` keeps what was read, for the other votes of a meeting.
     """
     draft = await with_ballot_as_worded(connection, private, row, draft, known)
-    return await with_nominees_shown(connection, draft) if row.status is DRAFT else draft
+    if row.status is not DRAFT:
+        return draft
+    return await with_nominees_shown(connection, draft if row.meeting else with_wait_for_papers(draft))
 
 
 async def with_ballot_as_worded(

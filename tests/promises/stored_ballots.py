@@ -134,6 +134,7 @@ async def enter_papers(cases):
     voters = await cases["papers"].voter_ids()
     await organiser.tick_paper_voters(election, list(map(unb64, voters)))
     await organiser.close(election)
+    await organiser.start_count(election)
     await organiser.wait_for(election, ["published"], PATIENCE_S)
     count = QuestionCount([AnswerCount([BO], 2), AnswerCount([ADA], 1)], 0)
     await organiser.enter_paper_ballots(election, [PaperBatch(voters, 1, "", [count])])

@@ -154,6 +154,7 @@ class Year:
         if self.di in self.voted:  # The count would wait for her paper.
             await self.vote_on_paper(undo=True)
         await self.ask("POST", "/close", {})
+        await self.ask("POST", "/count", {})
         await Organiser(self.owner.api).wait_for(self.versions[-1], ["tallied"], PATIENCE_S)
         if self.is_mailed:
             await until(lambda: any("are counted" in text_of(mail) for mail in self.town.letters(to=self.members[0])))

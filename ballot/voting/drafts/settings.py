@@ -40,7 +40,11 @@ AllowsPaper = Annotated[
 SchemeChoice = Annotated[SchemeName, doc("How ballots are cast and kept secret. `open` is a named vote.")]
 ClaimsPeriod = Annotated[int, doc("For how many seconds after the close an unused credential can be claimed.")]
 CountWaits = Annotated[
-    bool, doc("After the close the ballots stay sealed, until an organiser starts the count or `counts_at` comes.")
+    bool,
+    doc(
+        "After the close the ballots stay sealed, until an organiser starts the count or `counts_at` comes. With "
+        "`paper` the count always waits for an organiser."
+    ),
 ]
 NeedsQuorum = Annotated[bool, doc("A vote without its meeting's quorum decides nothing.")]
 OneOfficeEach = Annotated[

@@ -16,7 +16,7 @@ from .. import tables as t
 from ..definitions.moment import to_time
 from ..life_cycle import UNCOUNTED, When, before_close_or
 from ..state import View, put
-from .book import Changes, Decided, Violation, change, decision, election_of, happens, organised_by, rule
+from .book import Changes, Decided, Denied, Violation, change, decision, definition_of, election_of, happens, organised_by, rule
 from .messages import Cause, Command, CorrectionKind, Hash, Id, OrderBytes, OrderedEvent
 from .topic import Topic
 
@@ -46,6 +46,11 @@ def require_count_may_start(election: t.Election) -> None:
             "paper": "the count waits until the paper ballots are entered and confirmed",
         }
         raise Violation("CountedTooEarly", details[reason], refusal="CountWaits")
+
+
+def starts_by_itself(definition: bytes) -> bool:
+    """Tells whether the count starts when its time comes. With paper it does not: some may be unopened then."""
+    return not definition_of(definition).paper
 
 
 def is_before_counting_time(election: t.Election, now_us: int) -> bool:
@@ -83,6 +88,8 @@ def allow_count(view: View, cmd: AllowCount, now_us: int) -> Decided:
     election = organised_by(view, cmd.election, cmd.by) if cmd.by else election_of(view, cmd.election)
     if election.count_allowed_at:
         return Known(election.count_allowed_at)
+    if not cmd.by and election.definition and not starts_by_itself(election.definition):
+        raise Denied("NotDue", "the count waits until an organiser says that all paper ballots are ticked off")
     early = is_before_counting_time(election, now_us)
     return happens(
         CountAllowed(election=cmd.election, eid=election.eid, by=cmd.by, early=early, order=cmd.order or UNSET)

@@ -232,6 +232,7 @@ class Club:
     async def count(self):
         await wait_a_day(self.town)
         await self.organiser.close(self.election)
+        await self.organiser.start_count(self.election)
         if self.facts.paper:
             await self.organiser.enter_paper_ballots(self.election, list(map(self.batch, sorted(self.facts.paper))))
         for trustee in self.trustees:

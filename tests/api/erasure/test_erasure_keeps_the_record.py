@@ -232,6 +232,7 @@ class Club:
         await self._cast(election, online)
         await self.organiser.tick_paper_voters(election, [on_paper])
         await self.organiser.close(election)
+        await self.organiser.start_count(election)
         counts = [QuestionCount([AnswerCount([self.dice.randrange(2)], 1)], 0)]
         await self.organiser.enter_paper_ballots(election, [PaperBatch([b64(on_paper)], weight, "", counts)])
         for trustee in trustees:

@@ -79,6 +79,7 @@ async def count_paper(script, committee):
     _, seats = await script.does_both("appoint", observer, {"email": colleague.email, "seat": "organiser"})
     assert observer["email"] in str(seats) and colleague.email in str(seats)
     await vote.post("/close")
+    await vote.post("/count")
 
     def paper(option):
         return {

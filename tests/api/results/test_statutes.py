@@ -72,7 +72,8 @@ async def close_with_paper(town, election, member, answer):
     """This member votes on paper, or by hand."""
     [listed] = [voter async for voter in town.organiser.voters(election) if voter["email"] == member.email]
     await town.organiser.tick_paper_voters(election, [unb64(listed["id"])])
-    await town.organiser.close(election)
+    if (await town.organiser.close(election))["count_waits"]:
+        await town.organiser.start_count(election)
     batch = PaperBatch([listed["id"]], member.weight, member.group, [QuestionCount([AnswerCount(answer, 1)], 0)])
     await town.organiser.enter_paper_ballots(election, [batch])
     await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)

@@ -329,6 +329,7 @@ async def test_paper_ballots_may_state_the_groups_and_weights_of_the_list(town):
     ids = {voter["group"]: voter["id"] async for voter in town.organiser.voters(election)}
     state = await town.organiser.tick_paper_voters(election, list(map(unb64, ids.values())))
     await town.organiser.close(election)
+    await town.organiser.start_count(election)
     yes = [QuestionCount(answers=[AnswerCount(answer=[0], ballots=1)], spoilt=0)]
     batches = [PaperBatch(voters=[ids[group]], weight=weight, group=group, questions=yes) for group, weight in terms]
     assert (await town.organiser.enter_paper_ballots(election, batches))["entered"]["final"]

@@ -54,6 +54,7 @@ async def hold_vote(town, scheme):
         await town.cast(voter, opened)
     await organiser.tick_paper_voters(election, [unb64(ids[emails[2]])])
     await organiser.close(election)
+    await organiser.start_count(election)
     counts = [QuestionCount([AnswerCount(answer, 1)], 0) for answer in ON_PAPER]
     await organiser.enter_paper_ballots(election, [PaperBatch([ids[emails[2]]], WEIGHTS[2], "", counts)])
     if trustees:

@@ -30,6 +30,7 @@ async def test_the_last_person_and_the_last_list_win_and_both_audits_agree(town,
     [on_paper] = [row["id"] async for row in organiser.voters(election) if row["weight"] == 1]
     await organiser.tick_paper_voters(election, [unb64(on_paper)])
     await organiser.close(election)
+    await organiser.start_count(election)
     counts = [QuestionCount([AnswerCount(answer, 1)], 0) for answer in ([997, 998, 998], [1000])]
     await organiser.enter_paper_ballots(election, [PaperBatch([on_paper], 1, "", counts)])
     await organiser.wait_for(election, ["tallied"], PATIENCE_S)

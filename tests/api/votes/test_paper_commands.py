@@ -54,16 +54,18 @@ async def test_who_did_what_names_the_organiser_of_each_withdrawal_and_paper_ste
     await second.withdraw_candidate(election, 0, FRUIT.options[-1], mail=False)
     await first.tick_paper_voters(election, [unb64(member)])
     await first.close(election)
+    await first.start_count(election)
     await first.enter_paper_ballots(election, for_option(0))
     await town.caught_up(account)
     corrected = await second.enter_paper_ballots(election, for_option(1))
     await town.caught_up()
     await first.confirm_paper_ballots(election, unb64(corrected["entered"]["digest"]))
-    acts = (await first.committee(election).acts())["acts"][-6:]
+    acts = (await first.committee(election).acts())["acts"][-7:]
     assert [(act["kind"], act["by"]["email"] == account.email) for act in acts] == [
         ("CandidateWithdrawn", True),
         ("PaperVotersTicked", False),
         ("ElectionClosed", False),
+        ("CountAllowed", False),
         ("PaperBallotsEntered", False),
         ("PaperBallotsEntered", True),
         ("PaperBallotsConfirmed", False),

@@ -69,6 +69,7 @@ async def test_weighted_votes_in_person_by_proxy_and_on_paper(town, scheme):
     in_hall = [unb64(ids[emails[2]])]
     await organiser.tick_paper_voters(election, in_hall)
     await organiser.close(election)
+    await organiser.start_count(election)
     await organiser.enter_paper_ballots(election, [on_paper(in_hall, WEIGHTS[2], BALLOTS[2:])])
     if trustees:
         await count_mixnet(town, election, trustees)
@@ -82,6 +83,7 @@ async def test_with_voting_codes_a_concession_is_signed(town):
     organiser = Organiser(town.organiser_account.api, coded.key)
     await organiser.tick_paper_voters(coded.id, coded.voters)
     await organiser.close(coded.id)
+    await organiser.start_count(coded.id)
     await organiser.enter_paper_ballots(coded.id, [on_paper(coded.voters, 1, BALLOTS)])
     await organiser.wait_for(coded.id, ["tallied"], PATIENCE_S)
     assert (await refused(town.organiser.make_ruling(coded.id, CONCESSION, "Unsigned."))).refusal == "OrderMissing"

@@ -10,6 +10,7 @@ from ballot.voting.drafts.documents import encode_draft
 from ballot.voting.drafts.draft import ElectionDraft
 
 CLOSED_AT, ALLOWED_AT = 10, 20
+FAR_US = 2**60
 WITH_PAPER = encode_draft(ElectionDraft("Vote", [], 0, 0, paper=True), unfinished=True)
 
 
@@ -22,9 +23,8 @@ def closed(**more):
     ("row", "index", "kind"),
     [
         (closed(), CLOSED_AT, "paper"),
-        (closed(count_held=True, counts_us=1), CLOSED_AT, None),
-        (closed(count_allowed_at=ALLOWED_AT, counts_us=1), CLOSED_AT, None),
-        (closed(count_allowed_at=ALLOWED_AT, counts_us=1), ALLOWED_AT, "paper"),
+        (closed(count_held=True, counts_us=FAR_US, voted_offline=0), CLOSED_AT, None),
+        (closed(count_held=True, counts_us=FAR_US, draft=WITH_PAPER), CLOSED_AT, "paper"),
         (closed(count_held=True, voted_offline=0), CLOSED_AT, None),
         (closed(count_held=True, voted_offline=0, draft=WITH_PAPER), CLOSED_AT, "paper"),
         (closed(count_allowed_at=ALLOWED_AT, draft=WITH_PAPER), ALLOWED_AT, None),

@@ -94,6 +94,7 @@ async def count_papers(town, election, answers):
     voters = list(map(unb64, (await roll_of(town, election)).values()))[: len(answers)]
     await town.organiser.tick_paper_voters(election, voters)
     await town.organiser.close(election)
+    await town.organiser.start_count(election)
     await town.organiser.enter_paper_ballots(
         election, [batch([voter], [answer]) for voter, answer in zip(voters, answers, strict=True)]
     )

@@ -5,7 +5,6 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../parts/component.mjs";
 import { someOf } from "../parts/names.mjs";
-import { WITH_PAPER } from "../parts/next.mjs";
 import { wholeRoll } from "../parts/roll-pages.mjs";
 import { loadCodeTools } from "./loading.mjs";
 
@@ -76,7 +75,7 @@ export class MissingCodes extends Component {
     const { paper, way, status } = desk.election;
     const hasChoice = way === "mail" && !desk.meeting;
     const allowPaper = () => {
-      desk.type(WITH_PAPER);
+      desk.type({ paper: true });
       return desk.try(() => desk.save());
     };
     const offersPaper = hasChoice && !paper && status === "draft";

@@ -72,11 +72,11 @@ export class Screen extends Component {
   #publishing() {
     const { draft, mails } = this.desk;
     const byHand = draft.paper ? "paper" : "organiser";
-    const chosen = draft.counts_at ? "time" : draft.count_waits ? byHand : "close";
-    // A file or a program may have chosen otherwise for a vote with paper.
-    const times = draft.paper ? [...new Set([byHand, chosen])] : ["close", byHand, "time"];
+    const chosen = draft.counts_at ? "time" : draft.count_waits || draft.paper ? byHand : "close";
+    const times = [...(draft.paper ? [] : ["close"]), byHand, "time"];
     const hint = [
       t(`publish.${chosen}.hint`),
+      draft.paper && chosen === "time" ? t("publish.paper.hint") : "",
       mails ? t(chosen === "organiser" ? "publish.unmailed" : "publish.mailed") : "",
     ].join(" ");
     const onInput = (/** @type {string} */ when) => {

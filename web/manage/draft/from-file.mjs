@@ -8,7 +8,6 @@ import { html } from "../../ui/page.mjs";
 import { inAWeek } from "../parts/clock.mjs";
 import { Component } from "../parts/component.mjs";
 import { confirmStep } from "../parts/confirmation.mjs";
-import { missingPaperWait } from "../parts/next.mjs";
 import { Stopped } from "../parts/prompt.mjs";
 import { address } from "../parts/route.mjs";
 import { keepFileWarnings } from "./file-warnings.mjs";
@@ -49,7 +48,7 @@ function read(text) {
   if (Date.parse(fields.opens_at) <= Date.now()) fields.opens_at = null;
   if (Date.parse(fields.closes_at) <= Date.now()) fields.closes_at = inAWeek();
   if (Date.parse(fields.counts_at) <= Date.now()) Object.assign(fields, { count_waits: true, counts_at: null });
-  return { fields: { ...fields, ...missingPaperWait(fields) }, trustees };
+  return { fields, trustees };
 }
 
 export class FromFile extends Component {

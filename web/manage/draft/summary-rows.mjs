@@ -13,7 +13,7 @@ import { hasLists, listsOf, typedContest } from "../contests/contest.mjs";
 import { questionOf } from "../contests/tidy.mjs";
 import { closing } from "../dashboard/figures.mjs";
 import { keptList } from "../parts/keep.mjs";
-import { holdsTheOnlyKey, waitsForPapers } from "../parts/next.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
 
 /**
  * @import { Contest } from "../contests/contest.mjs"
@@ -62,13 +62,13 @@ export const laterOpening = ({ opens_at: opens }) => (opens && Date.parse(opens)
 /** @param {Desk} desk @returns {Row} */
 export function datesRow({ election, draft }) {
   const opens = laterOpening(draft);
+  const waitsForPapers = draft.paper && !election.meeting;
   const sentences = [
     opens && t("open.opens", { time: moment(opens, draft) }),
     closing(draft),
-    waitsForPapers(draft)
-      ? t("publish.paper.hint")
-      : countSentence({ ...election, count_waits: draft.count_waits, counts_at: draft.counts_at }),
-    draft.paper && !draft.count_waits && !election.meeting && t("paper.before"),
+    (!waitsForPapers || draft.counts_at) &&
+      countSentence({ ...election, count_waits: draft.count_waits, counts_at: draft.counts_at }),
+    waitsForPapers && t("publish.paper.hint"),
     draft.count_waits && !draft.counts_at && election.organiser_key && t("count.code_file"),
   ];
   return { screen: "dates", label: t("stage.dates"), text: sentences.filter(Boolean).join(" ") };

@@ -78,19 +78,6 @@ export function missing(election) {
   ].filter(Boolean);
 }
 
-/** Allows paper ballots in a draft. Its count then waits, so that papers which are opened after the deadline still count. */
-export const WITH_PAPER = { paper: true, count_waits: true, counts_at: null };
-
-/**
- * Returns what a draft made from this election or file needs, so that no paper is shut out at the deadline.
- * @param {{paper?: boolean, count_waits?: boolean, counts_at?: string | null, meeting?: string | null}} source
- */
-export const missingPaperWait = ({ paper, count_waits: waits, counts_at: time, meeting }) =>
-  paper && !(waits || time || meeting) ? WITH_PAPER : {};
-
-/** Tells whether its count will wait for the papers. @param {{paper?: boolean, count_waits?: boolean, counts_at?: string | null}} election */
-export const waitsForPapers = ({ paper, count_waits: waits, counts_at: time }) => Boolean(paper && waits && !time);
-
 /** Tells whether voting has closed, and the committee has yet to say who voted on paper. @param {{paper?: boolean, count_waits_for?: string | null}} election */
 export const awaitsTicks = ({ paper, count_waits_for: reason }) => Boolean(paper) && reason === "organiser";
 

@@ -12,7 +12,7 @@ import { inAWeek } from "../parts/clock.mjs";
 import { Component } from "../parts/component.mjs";
 import { Form } from "../parts/form.mjs";
 import { keep, keepList, kept } from "../parts/keep.mjs";
-import { holdsTheOnlyKey, missingPaperWait } from "../parts/next.mjs";
+import { holdsTheOnlyKey } from "../parts/next.mjs";
 import { address, NEW } from "../parts/route.mjs";
 import { countCopiedVoters } from "../roll/copied-voters.mjs";
 import { asList, canListVoters, votersOf } from "../roll/earlier-voters.mjs";
@@ -22,7 +22,7 @@ import { undecidedQuestions } from "./next-round.mjs";
 export async function draftFrom(desk, what, fields) {
   const { closes_at: closes } = desk.election;
   const dates = closes && Date.parse(closes) <= Date.now() ? { closes_at: inAWeek() } : {};
-  const body = { ...fields, ...dates, ...missingPaperWait(desk.election) };
+  const body = { ...fields, ...dates };
   const { id } = await patiently(`${desk.path}/${what}`, body); // A long roll takes a while.
   location.hash = address(id, "summary");
 }

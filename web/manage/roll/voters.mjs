@@ -11,7 +11,6 @@ import { WayQuestion } from "../codes/way.mjs";
 import { Component } from "../parts/component.mjs";
 import { screenTitle } from "../parts/frame.mjs";
 import { lacksNames } from "../parts/names.mjs";
-import { WITH_PAPER } from "../parts/next.mjs";
 import { readRoute } from "../parts/route.mjs";
 import { readRoundSecrecy } from "../parts/secrecy.mjs";
 import { unusedGroups } from "../questions/groups.mjs";
@@ -116,7 +115,7 @@ export class Screen extends Component {
     if (!isOn) return { ...this.#earlierWait, paper: false };
     const { count_waits, counts_at } = this.desk.draft;
     this.#earlierWait = { count_waits, counts_at };
-    return WITH_PAPER;
+    return { paper: true };
   }
 
   #settings() {
