@@ -3,7 +3,7 @@
 A choice is the document `{"answers":[[0],[2,1]]}` with one list a question, in the order of the definition. An empty
 list is a blank vote. What else a list may hold is the method's (`counting.method.Form`):
 
-- plurality, approval: the options marked, by number
+- plurality, approval: the options marked, by number; clients sort them (`canonical_choice`)
 - cumulative, open_list: a person for each vote, ascending; closed_list: the number of one list
 - irv: the ranks in order, each an option, -1 for a rank left empty, -2 for one with more than one mark (paper has both)
 - stv: the options in order of preference
@@ -18,10 +18,11 @@ from collections.abc import Sequence
 import msgspec
 
 from .counting import METHODS, Choice
+from .counting.traits import traits_of
 from .definitions import document
 from .definitions.question import InvalidChoice as InvalidChoice
 from .definitions.question import Question
-from .write_in import check_texts
+from .write_in import check_texts, normal_form
 
 
 class _Choice(msgspec.Struct, forbid_unknown_fields=True):
@@ -49,3 +50,15 @@ def decode_choice(questions: Sequence[Question], data: bytes) -> list[list[int |
         check_texts(question, answer)
         METHODS[question.method].check_answer(question, [mark for mark in answer if isinstance(mark, int)])
     return answers
+
+
+def canonical_choice(questions: Sequence[Question], answers: Choice) -> list[list[int | str]]:
+    """Returns the answers as a client seals them. Raises InvalidChoice.
+
+    Names are in their normal form and ticks are sorted, so that neither makes a published ballot recognisable.
+    """
+    normal = [[normal_form(mark) if isinstance(mark, str) else mark for mark in answer] for answer in answers]
+    return [
+        sorted(answer, key=lambda mark: (isinstance(mark, str), mark)) if traits_of(question.method).ticks else answer
+        for question, answer in zip(questions, decode_choice(questions, encode_choice(normal)), strict=True)
+    ]

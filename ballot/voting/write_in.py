@@ -135,8 +135,3 @@ def _listed(others: Counter[str]) -> WriteIns:
     ordered = sorted(others.items(), key=lambda item: (-item[1], item[0]))
     listed: list[WrittenVotes] = [{"name": name, "votes": votes} for name, votes in ordered[:MOST_LISTED]]
     return {"listed": listed, "more": sum(votes for _, votes in ordered[MOST_LISTED:])}
-
-
-def in_normal_form(answers: Iterable[Iterable[int | str]]) -> list[list[int | str]]:
-    """The answers of a ballot, with every written name in its normal form."""
-    return [[normal_form(mark) if isinstance(mark, str) else mark for mark in answer] for answer in answers]

@@ -15,11 +15,11 @@ from ...client.vote import TrustedElection
 from ...ledger.format import receipt as receipts
 from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.entry import decode_map
+from ...voting.choice import canonical_choice
 from ...voting.counting import Choice
 from ...voting.cryptography.ed25519 import SigningKey
 from ...voting.events import EventError, read_event
-from ...voting.write_in import in_normal_form
-from .voting.ballot import SALT_BYTES, answers_in, cast_message, make_ballot
+from .voting.ballot import SALT_BYTES, cast_message, make_ballot
 from .voting.casting import NamedBallotCast
 from .voting.publishing import NamedBallotsPublished
 
@@ -29,9 +29,7 @@ class NamedVoting(SignedInVoting):
     path = "named-votes"
 
     def make_ballot(self, election: TrustedElection, answers: Choice) -> bytes:
-        ballot = make_ballot(token_bytes(SALT_BYTES), in_normal_form(answers))
-        answers_in(election.definition, ballot)
-        return ballot
+        return make_ballot(token_bytes(SALT_BYTES), canonical_choice(election.definition.questions, answers))
 
     def cast_fields(self, election: TrustedElection, ballot: bytes, key: SigningKey | None) -> dict[str, Any]:
         fields = {"voter": b64(election.voter), "ballot": b64(ballot)}

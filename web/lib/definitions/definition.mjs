@@ -349,3 +349,17 @@ export function readChoice(questions, data) {
     textsFit(question, answer) && FORMS[question.method].isAnswer(question, answer.filter(isInt));
   return questions.every((question, at) => fits(question, answers[at])) ? answers : null;
 }
+
+/**
+ * Sorts the ticks of each answer, with written names last, because their order could make a ballot recognisable.
+ * @param {{method: string}[]} questions @param {(number | string)[][]} answers
+ */
+export const withSortedTicks = (questions, answers) =>
+  answers.map((answer, number) =>
+    traitsOf(questions[number]?.method).ticks
+      ? [
+          ...answer.filter((mark) => !isText(mark)).sort((first, second) => first - second),
+          ...answer.filter(isText).sort(),
+        ]
+      : answer,
+  );

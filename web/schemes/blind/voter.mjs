@@ -8,7 +8,7 @@ import { demand } from "../../lib/client/reader.mjs";
 import { alone } from "../../lib/client/store.mjs";
 import { BaseVoter, loadVotingCode } from "../../lib/client/voter.mjs";
 import { BALLOT_BITS, newKey, sign } from "../../lib/cryptography/keys.mjs";
-import { readChoice, readDefinition } from "../../lib/definitions/definition.mjs";
+import { readChoice, readDefinition, withSortedTicks } from "../../lib/definitions/definition.mjs";
 import { encode } from "../../lib/definitions/document.mjs";
 import { base64url, concat, equal, random, unbase64url, unhex } from "../../lib/format/bytes.mjs";
 import { frame, keyHash } from "../../lib/format/frame.mjs";
@@ -283,7 +283,7 @@ const aside = (id, voter) => `${id} ${voter}`;
 /** The bytes to cast. @param {Secrets} secrets */
 async function sealed({ definition, eid, key, prefix, credential }, answers) {
   const read = readDefinition(definition);
-  const choice = encode({ answers });
+  const choice = encode({ answers: withSortedTicks(read.questions, answers) });
   if (readChoice(read.questions, choice) === null) throw new RangeError("not a valid choice");
   const envelope = await seal(contextOf(read, eid, keyHash(key.n)), choice, random(32));
   const cast = frame("cast", eid, key.n, prefix, credential, envelope);

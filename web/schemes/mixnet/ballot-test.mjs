@@ -5,6 +5,7 @@ import { demand } from "../../lib/client/reader.mjs";
 import { memoryStore } from "../../lib/client/store.mjs";
 import { BaseVoter } from "../../lib/client/voter.mjs";
 import { isSigned } from "../../lib/cryptography/signing.mjs";
+import { withSortedTicks } from "../../lib/definitions/definition.mjs";
 import { base64url, concat, equal, random, u32, unbase64url } from "../../lib/format/bytes.mjs";
 import { voterKey } from "../../lib/format/codes.mjs";
 import { unpack } from "../../lib/format/msgpack.mjs";
@@ -101,7 +102,7 @@ async function fieldsAt(log, index, kind) {
 export const TESTS = {
   async seal({ eid, key, weightClass, definition, castFor, signedAs }, answers) {
     const voter = { voter: bytesOf(castFor), weightClass };
-    const plaintext = encodePlaintext(definition.questions, answers);
+    const plaintext = encodePlaintext(definition.questions, withSortedTicks(definition.questions, answers));
     const election = { eid, key, width: definition.mixnet.width };
     const { ballot, test } = await sealWithSeed(election, voter, plaintext, random(SEED_LENGTH));
     const message = castMessage(eid, { ...voter, ballot }, signedAs && bytesOf(signedAs));

@@ -4,7 +4,7 @@
 
 import { demand, Untrusted } from "../../lib/client/reader.mjs";
 import { SignedInVoter } from "../../lib/client/signed-in-voter.mjs";
-import { readDefinition } from "../../lib/definitions/definition.mjs";
+import { readDefinition, withSortedTicks } from "../../lib/definitions/definition.mjs";
 import { findWeightClass } from "../../lib/definitions/weight-classes.mjs";
 import { hex, unbase64url } from "../../lib/format/bytes.mjs";
 import { castMessage, encryptBallot } from "./ballot.mjs";
@@ -53,7 +53,7 @@ export class Voter extends SignedInVoter {
   /** @param {Kept} kept @param {import("../../lib/client/signed-in-voter.mjs").Ids} ids @param {import("./plaintext.mjs").Answers} answers */
   seal({ eid, key, weightClass, definition }, { voter, holder }, answers) {
     const { questions, mixnet } = readDefinition(definition);
-    const plaintext = encodePlaintext(questions, answers);
+    const plaintext = encodePlaintext(questions, withSortedTicks(questions, answers));
     const ballot = encryptBallot({ eid, key, width: mixnet.width }, { voter, weightClass }, plaintext);
     return { ballot, message: castMessage(eid, { voter, weightClass, ballot }, holder) };
   }

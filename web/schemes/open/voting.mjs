@@ -4,7 +4,7 @@
 import { eventsFrom } from "../../lib/client/cursor.mjs";
 import { SIGNED_IN_VOTING, SignedInVoter } from "../../lib/client/signed-in-voter.mjs";
 import { sha256 } from "../../lib/cryptography/sha256.mjs";
-import { readDefinition } from "../../lib/definitions/definition.mjs";
+import { readDefinition, withSortedTicks } from "../../lib/definitions/definition.mjs";
 import { equal, unbase64url } from "../../lib/format/bytes.mjs";
 import { answersIn, castMessage, makeBallot } from "./ballot.mjs";
 
@@ -16,8 +16,8 @@ export class Voter extends SignedInVoter {
   path = "named-votes";
 
   /** @param {Kept} kept @param {Ids} ids @param {(number | string)[][]} answers */
-  seal({ eid }, ids, answers) {
-    const ballot = makeBallot(answers);
+  seal({ eid, definition }, ids, answers) {
+    const ballot = makeBallot(withSortedTicks(readDefinition(definition).questions, answers));
     return { ballot, message: castMessage({ eid, ...ids, digest: sha256(ballot) }) };
   }
 }

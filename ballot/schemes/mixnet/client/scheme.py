@@ -14,12 +14,12 @@ from ....client.vote import TrustedElection
 from ....ledger.format import receipt as receipts
 from ....ledger.format.base64url import b64, unb64
 from ....ledger.format.entry import Entry, decode_map
+from ....voting.choice import canonical_choice
 from ....voting.counting import Choice
 from ....voting.cryptography.ed25519 import SigningKey, is_signed
 from ....voting.definitions.definition import Definition
 from ....voting.events import read_event
 from ....voting.uncast_ballot import UncastBallot
-from ....voting.write_in import in_normal_form
 from ..voting.ballots import BallotContext, cast_message
 from ..voting.casting import MixBallotCast
 from ..voting.definition import as_mixnet, mixnet_election
@@ -65,7 +65,7 @@ class MixnetVoting(SignedInVoting):
         require_member(election)
         definition = as_mixnet(election.definition)
         context = BallotContext(election.eid, definition.keys(election.id).public_key, definition.mixnet.width)
-        plaintext = pack_choice(definition.questions, in_normal_form(answers))
+        plaintext = pack_choice(definition.questions, canonical_choice(definition.questions, answers))
         return seal(context, election.voter, weight_class(election), plaintext, secrets.token_bytes(SEED_BYTES))
 
     def recorded_ballot(self, election: TrustedElection, entry: Entry, key: SigningKey | None) -> bytes:
