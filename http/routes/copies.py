@@ -11,7 +11,7 @@ from ..actions.rounds import SecondRoundBody, draft_second_round
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.order_parameter import OrderParameter, order_in
 from ..services import Routes
-from ..views.drafts import draft_view, known_contests
+from ..views.drafts import draft_view
 from ..views.elections import ElectionView
 
 
@@ -35,7 +35,7 @@ class Copies(Routes):
         a party list that has nobody left. The call for nominations is copied without its dates.
         """
         copy = await copy_election(self._services, req, user, election, body)
-        return await self._finish(req, user, election, copy, body)
+        return await self._finish(req, user, copy, body)
 
     @route(f"GET {ELECTION}/file", "organiser", "BadDefinition")
     async def election_file(self, user: bytes, election: bytes) -> DraftBody:
@@ -76,7 +76,7 @@ class Copies(Routes):
         of two whom the first round told apart.
         """
         second = await draft_second_round(self._services, req, user, election, body)
-        return await self._finish(req, user, election, second, body)
+        return await self._finish(req, user, second, body)
 
     @route(f"GET {ELECTION}/reissue", "organiser", "CannotReissue InAMeeting TooLate BadDefinition")
     async def correction_draft(self, user: bytes, election: bytes) -> CorrectionDraft:
@@ -119,12 +119,9 @@ class Copies(Routes):
         its own and none of them has left. A meeting's `annul` and `repeat` choose the candidates in the same way.
         """
         replacement = await reissue_election(self._services, req, resp, user, election, body, order_in(order))
-        return await self._finish(req, user, election, replacement, body)
+        return await self._finish(req, user, replacement, body)
 
-    async def _finish(
-        self, req: Request, user: bytes, original: bytes, draft: bytes, body: DraftChange
-    ) -> ElectionView:
+    async def _finish(self, req: Request, user: bytes, draft: bytes, body: DraftChange) -> ElectionView:
         """Applies the audience that the request names, and returns the new election."""
         await follow_requested_audience(self._services, req, user, draft, body.audience)
-        known_ids = await known_contests(self._services, original, user, body)
-        return await draft_view(self._services, draft, user, body, known_ids)
+        return await draft_view(self._services, draft, user, body)

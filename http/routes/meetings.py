@@ -235,7 +235,7 @@ class Meetings(Routes):
         if body.draft.takes_nominations:
             await announce_new_positions(self._services, user, election)
         view = await self._ask(vote_view, self._services, vote, user)
-        return await with_warnings(self._services, view, user, body)
+        return with_warnings(view, body)
 
     @route(
         f"PUT {MEETING}/agenda", "organiser", "BadAgenda AgendaFull MeetingEnded DraftChanged", example={"votes": []}

@@ -65,6 +65,11 @@ def follows_renumbering(change):
     return names == {_name_on_ballot(change.after)} != {_name_on_ballot(change.before)}
 
 
+def refuses_unclear_rule(change):
+    """Tells whether a rule that could mean two people is refused, where 0.9.0 chose one of them."""
+    return change.kind == "office" and "or whoever had that id before" in change.after.get("refusal", "")
+
+
 def _name_by_place(contest):
     names = {f"k{number}": candidate["name"] for number, candidate in enumerate(contest["candidates"], 1)}
     return names.get(_subject(contest["rules"]))
@@ -99,6 +104,7 @@ def gains_names(change):
 
 CORRECTIONS = {
     follows_renumbering: "a renumbered rule stays with its candidate",
+    refuses_unclear_rule: "a rule that could mean two people is refused",
     loses_ballot_numbers: "the ballots' numbers are no candidate",
     gains_names: "a form's addition to a heading hides no names",
 }

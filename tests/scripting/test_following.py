@@ -62,10 +62,9 @@ def test_a_get_with_a_dictionary_that_its_route_refuses_is_refused(club, body):
 
 
 def test_the_warnings_of_a_draft_reach_the_program(club):
-    limit = {"name": "Youth", "candidates": ["k2"], "at_least": 1}
-    board = contest("Board", "Cy", "Ada", "Bo", id="c1", rules={"seats": 1, "limits": [limit]})
-    with pytest.warns(UserWarning, match="Youth") as warnings:
-        club.create_election("Board", contests=[board])
+    chair = contest("Do you confirm our chair?", "Yes", "No", method="motion", nominee="Mei Wu")
+    with pytest.warns(UserWarning, match="Mei Wu") as warnings:
+        club.create_election("Chair", contests=[chair])
     assert warnings[0].filename == __file__
 
 

@@ -1,18 +1,20 @@
-"""Gives ids to the candidates who come without one, and decides whom their contest's rules mean.
+"""Gives ids to the candidates who come without one.
 
-In a list without any ids, `k2` can mean the second candidate, or whoever had that id in the draft before. Programs rely
-on each reading. A candidate keeps her id either way, so reading by place rewrites the rules.
+In a list without any ids, `k2` in a rule could mean the second candidate, or whoever had that id before. The list is
+refused unless both are the same person.
 """
 
+import re
 from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
 from ..definitions.entering import as_defined
 from ..definitions.question import DefinitionError, Rules
-from .model import DraftCandidate, DraftContest, as_question, completed_ids, references_in, translated
+from .model import DraftCandidate, DraftContest, as_question, completed_ids, references_in
 from .names import are_near, same_key
-from .rule_coverage import coverage
+
+_GIVEN_BY_SERVER = re.compile(r"c\d+")
 
 
 def with_candidate_ids(contest: DraftContest, previous: DraftContest | None) -> DraftContest:
@@ -27,18 +29,24 @@ def with_candidate_ids(contest: DraftContest, previous: DraftContest | None) -> 
     free = {candidate.name: candidate.id for candidate in earlier if not (candidate.id in given or candidate.nominated)}
     ids = [candidate.id or free.pop(candidate.name, "") for candidate in contest.candidates]
     taken = given | {candidate.id for candidate in earlier}
-    if previous and (places := places_in_rules(contest)):
-        ids_by_place = completed_ids("k", _with_respelled(contest.candidates, ids, free), taken)
-        meanings = {key: ids_by_place[place] for key, place in places.items()}
-        by_place = replace(_numbered(contest, ids_by_place), rules=translated(rules_of(contest), meanings))
-        is_renumbered = _keeps_rules(by_place, previous) and not _keeps_rules(contest, previous)
-        has_unknown_id = not places.keys() <= set(ids)
-        names_removed_candidate = not taken.difference(ids_by_place).isdisjoint(places)
-        if is_renumbered or (has_unknown_id and not names_removed_candidate):
-            return by_place
-    if taken:
+    if places := _places_in_rules(contest):
+        ids = completed_ids("k", _with_respelled(contest.candidates, ids, free), taken)
+        # A new contest with an id like the server's comes from a saved file, whose candidates' ids were deleted.
+        is_from_file = not previous and _GIVEN_BY_SERVER.fullmatch(contest.id)
+        for rule, key in references:
+            if is_from_file or ids[places[key]] != key:
+                raise _unclear_reference(rule, key, contest.candidates[places[key]])
+    elif taken:
         taken |= {key for _, key in references}
     return _numbered(contest, completed_ids("k", ids, taken))
+
+
+def _unclear_reference(rule: str, key: str, candidate: DraftCandidate) -> DefinitionError:
+    detail = (
+        f"rule {rule!r} lists {key!r}, which could mean {candidate.name!r} or whoever had that id before: "
+        "give each candidate an id"
+    )
+    return DefinitionError(detail, cause="unknown_candidate_id", field=f"/rules/{rule}")
 
 
 def rules_of(contest: DraftContest) -> Rules:
@@ -46,19 +54,13 @@ def rules_of(contest: DraftContest) -> Rules:
     return as_defined(as_question(contest.rules)).rules
 
 
-def places_in_rules(contest: DraftContest) -> dict[str, int]:
+def _places_in_rules(contest: DraftContest) -> dict[str, int]:
     """Returns the place, from 0, that each id in the rules can mean. Empty if they cannot be read by place."""
     if any(candidate.id for candidate in contest.candidates):
         return {}
     places = {f"k{place + 1}": place for place in range(len(contest.candidates))}
     keys = {key for _, key in references_in(rules_of(contest))}
     return {key: places[key] for key in keys} if keys <= places.keys() else {}
-
-
-def _keeps_rules(contest: DraftContest, previous: DraftContest) -> bool:
-    """Tells whether each of the previous rules still covers the same ids."""
-    rules = coverage(rules_of(contest))
-    return all(rule in rules for rule in coverage(previous.rules))
 
 
 def _with_respelled(candidates: Sequence[DraftCandidate], ids: Sequence[str], free: Mapping[str, str]) -> list[str]:

@@ -71,7 +71,7 @@ def with_ids(
     completed = []
     for number, (contest, contest_id) in enumerate(zip(contests, contest_ids, strict=True)):
         with checking(f"/contests/{number}", repr(contest.title[:MAX_NAME])):
-            completed.append(with_candidate_ids(replace(contest, id=contest_id), earlier.get(contest_id)))
+            completed.append(replace(with_candidate_ids(contest, earlier.get(contest_id)), id=contest_id))
     return completed
 
 

@@ -73,7 +73,7 @@ async def test_candidates_who_are_sent_again_without_ids_keep_them(committee):
 @pytest.mark.parametrize("route", ["file", "patch", "reissue"])
 async def test_rules_may_refer_to_the_ids_that_a_list_without_any_gets(committee, route):
     rules = {"seats": 2, "limits": [YOUTH | {"candidates": ["k3"]}]}
-    vote = await send(committee, route, [contest("Committee", *NAMES, rules=rules, id="c1")])
+    vote = await send(committee, route, [contest("Committee", *NAMES, rules=rules)])
     assert (await vote.get())["questions"][0]["rules"]["limits"] == [YOUTH]
 
 
@@ -107,62 +107,48 @@ def covered(election):
 
 
 @pytest.mark.parametrize(
-    ("names", "key", "name", "warns"),
-    [
-        ("Cy Ada Bo", "k2", "Ada", False),
-        ("Cy Ada Bo Di", "k4", "Di", False),
-        ("Ada Bo", "k3", "Bo", False),
-        ("Ada Bo Cy", "k3", "Cy", True),
-        ("Cý Ada Bo", "k1", "Cý", False),
-        ("Ada Bo Cy", "k1", "Cy", True),
-        ("Ada Bo Cy", "k2", "Ada", True),
-        ("Di Ada Bo Cy", "k4", "Cy", True),
-        ("Di Cy Ada Bo", "k4", "Bo", True),
-    ],
+    ("names", "key", "name"),
+    [("Cy Ada Bo", "k2", "Ada"), ("Cy Ada Bo Di", "k4", "Di"), ("Ada Bo", "k3", "Bo"), ("Cý Ada Bo", "k1", "Cý")],
 )
-async def test_a_changed_list_without_ids_is_read_alike_each_time(committee, names, key, name, warns):
+async def test_a_changed_list_without_ids_is_read_alike_each_time(committee, names, key, name):
     vote = await committee.draft(contests=reserving("Cy Ada Bo", "k1"))
     for _ in range(2):
-        answer = await vote.patch(contests=reserving(names, key))
-        assert covered(answer) == [[name]]
-        assert [f"the limit 'Youth' covers {name!r}." in warning for warning in answer["warnings"]] == [True] * warns
+        assert covered(await vote.patch(contests=reserving(names, key))) == [[name]]
 
 
-@pytest.mark.parametrize("names", ["Di Ada Bo", "Ada Bo"])
-async def test_the_place_of_a_removed_candidate_passes_her_seat_to_nobody(committee, names):
+@pytest.mark.parametrize(
+    ("names", "key"),
+    [
+        *(("Ada Bo Cy", key) for key in ("k1", "k2", "k3")),
+        *((names, "k4") for names in ("Di Ada Bo Cy", "Di Cy Ada Bo")),
+        *((names, "k1") for names in ("Di Ada Bo", "Ada Bo")),
+    ],
+)
+async def test_a_rule_that_could_mean_two_people_is_refused_and_changes_nothing(committee, names, key):
     vote = await committee.draft(contests=reserving("Cy Ada Bo", "k1"))
-    assert (await refused(vote.patch(contests=reserving(names, "k1")))).cause == "unknown_candidate_id"
-
-
-async def test_two_limits_stay_with_candidates_who_swap_places(committee):
-    limits = [YOUTH | {"candidates": ["k1"]}, YOUTH | {"name": "Staff", "candidates": ["k2"]}]
-    rules = {"seats": 2, "limits": limits}
-    vote = await committee.draft(contests=[contest("Committee", "Cy", "Ada", "Bo", rules=rules)])
-    answer = await vote.patch(contests=[contest("Committee", "Ada", "Cy", "Bo", rules=rules)])
-    assert covered(answer) == [["Cy"], ["Ada"]] and answer["warnings"]
+    refusal = await refused(vote.patch(contests=reserving(names, key)))
+    assert (refusal.cause, refusal.field) == ("unknown_candidate_id", "/contests/0/rules/limits")
+    assert f"rule 'limits' lists {key!r}" in refusal.detail
+    assert covered(await vote.get()) == [["Cy"]]
 
 
 @pytest.mark.parametrize("route", ["/copy", "/reissue"])
-async def test_a_copy_or_a_correction_follows_renumbered_rules_too(committee, route):
+async def test_a_copy_or_a_correction_refuses_it_too(committee, route):
     vote = await committee.opened(contests=reserving("Cy Ada Bo", "k1"))
-    answer = await vote.post(route, contests=reserving("Ada Bo Cy", "k3"))
-    assert covered(answer) == [["Cy"]] and "covers 'Cy'" in answer["warnings"][0]
+    assert (await refused(vote.post(route, contests=reserving("Ada Bo Cy", "k3")))).cause == "unknown_candidate_id"
+    assert (await vote.get())["status"] == "open"
 
 
-@pytest.mark.parametrize(("contest_id", "warnings"), [("", 0), ("board", 0), ("c1", 1)])
-async def test_a_saved_file_whose_ids_were_deleted_gets_a_warning(committee, contest_id, warnings):
+@pytest.mark.parametrize("contest_id", ["", "board"])
+async def test_a_new_list_without_ids_is_read_by_place(committee, contest_id):
     body = {"title": "Vote", "contests": reserving("Cy Ada Bo", "k2", id=contest_id)}
     answer = await committee.ask("POST", "/elections", body)
-    assert len(answer["warnings"]) == warnings
-    assert list(rule_readings(answer)) == [
-        "Committee: the limit 'Youth' covers 'Ada'",
-        *(f"warning: {warning}" for warning in answer["warnings"]),
-    ]
+    assert list(rule_readings(answer)) == ["Committee: the limit 'Youth' covers 'Ada'"]
 
 
-async def test_so_does_a_contest_that_joins_a_draft_or_a_meeting(committee):
+async def test_a_saved_file_whose_ids_were_deleted_is_refused(committee):
     body = {"contests": reserving("Cy Ada Bo", "k2", id="c2")}
     vote = await committee.draft(contests=reserving("Cy Ada Bo", "k2"))
-    assert (await vote.patch(**body))["warnings"]
-    assert not (await vote.patch(**body))["warnings"]
-    assert (await committee.ask("POST", f"/meetings/{await committee.meeting()}/votes", body))["warnings"]
+    agenda = f"/meetings/{await committee.meeting()}/votes"
+    for request in (committee.draft(**body), vote.patch(**body), committee.ask("POST", agenda, body)):
+        assert (await refused(request)).cause == "unknown_candidate_id"
