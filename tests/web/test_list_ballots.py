@@ -142,6 +142,7 @@ async def test_totals_on_paper_may_exceed_the_number_of_papers(town, console):
 
         await town.organiser.tick_paper_voters(election, voters)
         await town.organiser.close(election)
+        await town.organiser.start_count(election)
         await page.reload()
         board, council, parliament = (page.get_by_role("group", name=question.text) for question in QUESTIONS[:3])
         await board.get_by_label("Ines").fill("10")

@@ -100,6 +100,7 @@ async def test_a_parent_votes_in_two_classes_online_and_on_paper(
         await says(page, "Ticked off: 1")
         await look(page, "paper-ticks")
         await organiser.close(election)
+        await organiser.start_count(election)
         await sue.show(f"{b64(election)}/paper")
         for option in ("Eva", "Zoo"):
             await page.get_by_label(option).check()

@@ -45,6 +45,7 @@ async def test_paper_offers_to_abstain_where_the_online_ballot_does(town, consol
         await page.get_by_role("button", name="ann@paper.example").click()
         await page.wait_for_selector(".notice.warn")
         await town.organiser.close(election)
+        await town.organiser.start_count(election)
         await page.get_by_role("radio", name="Abstain or blank").check()
         await page.click("main .actions button.main")
         await expect(page.locator("dialog[open] tbody tr").last).to_contain_text("Abstain or blank")
@@ -60,6 +61,7 @@ async def test_a_late_envelope_is_warned_of_and_the_result_says_so(town, console
     voters = [voter["id"] async for voter in town.organiser.voters(election) if voter["email"] in addresses]
     await town.organiser.tick_paper_voters(election, list(map(unb64, voters)))
     await town.organiser.close(election)
+    await town.organiser.start_count(election)
     count = QuestionCount([AnswerCount([0], 3), AnswerCount([1], 2)], 0)
     await town.organiser.enter_paper_ballots(election, [PaperBatch(voters, 1, "", [count])])
     async with console.at(f"{b64(election)}/paper") as sue:

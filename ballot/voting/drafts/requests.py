@@ -38,7 +38,9 @@ MINUTE_US = 60_000_000
 Time = Annotated[datetime, msgspec.Meta(tz=True)]
 OpeningTime = Annotated[Time | None, doc("When voting begins. If null, as soon as the election is opened.")]
 ClosingTime = Annotated[Time | None, doc("When voting ends. If null, the election is closed by hand.")]
-CountingTime = Annotated[Time | None, doc("When the count starts, or with `paper` may start. It implies `count_waits`.")]
+CountingTime = Annotated[
+    Time | None, doc("When the count starts; with `paper`, at the earliest. It implies `count_waits`.")
+]
 Threshold = Annotated[
     int,
     msgspec.Meta(ge=0, le=MOST_TRUSTEES),

@@ -41,6 +41,20 @@ async def test_members_are_ticked_off_and_their_ballots_are_counted(club: Club):
     assert outcome["paper"] == {"ballots": 2, "votes": 2, "spoilt": 1, "could_change": True}
 
 
+async def test_the_committee_says_that_no_paper_came_in(club: Club):
+    await club.drafts("none", paper=True, questions=[MOTION])
+    await club.run(*club.act("codes make", "members.csv", "--way", "code"))
+    await club.run(*club.act("open", "--yes"))
+    await club.run(*club.act("close", "--yes"))
+    assert "paper none" in await club.refused("organiser", "results", club.id)
+    assert "nobody is ticked off" in await club.refused(*club.act("paper ballots", "--yes"))
+    await club.run(*club.act("paper voted", "9"))
+    assert "take the ticks back" in await club.refused(*club.act("paper none", "--yes"))
+    await club.run(*club.act("paper voted", "9", "--undo"))
+    assert await club.run(*club.act("paper none", "--yes")) == {"on_paper": 0, "final": True}
+    await club.organiser.wait_for(unb64(club.id), ["tallied"], PATIENCE_S)
+
+
 async def test_who_did_what_names_the_organiser_of_each_withdrawal_and_paper_step(town):
     election = await town.open_for([RollMember(number="1")], [FRUIT], paper=True)
     first, account = town.organiser, await town.account(password=True)
