@@ -78,7 +78,7 @@ class Local(AccountRoutes):
         address = normal_address(body.email)
         await self._accounts.limit(req, resp)
         entrant = await appoint_first_organiser(self._services, req, self._accounts, state, body.token, address)
-        return await self._begin_login(req, entrant.user, entrant.proof)
+        return await self._begin_login(entrant.user, entrant.proof)
 
     @route("GET /api/local/mail", "anyone", "NotLocal NoMailbox", current=False)
     async def local_mail(self, req: Request) -> Mailbox:

@@ -2,7 +2,7 @@
 
 A login with roles passes it when it begins, and its tokens name the entry with the app's secret. They count only while
 that entry is the account's. So turning it on or off, or replacing the app, also ends a login that Redis has missed.
-A login that `asks_again` also needs a code of the last five minutes for a lasting change.
+A lasting change also needs a code of the last five minutes.
 """
 
 from __future__ import annotations
@@ -80,9 +80,9 @@ class SecondStep:
             req.context.second_step_at = second_step_at
 
     async def admit_lasting_change(self, req: Request) -> None:
-        """Asks an admitted login for a recent code, if it `asks_again`. Raises what `admit` does."""
+        """Asks an admitted login for a recent code. Raises what `admit` does."""
         bearer = req.context.bearer
-        if not bearer.asks_again or bearer.voting:  # `admit` has asked a login for voting.
+        if not bearer.is_full_login:  # `admit` has asked a login for voting.
             return
         # If Redis has lost this login, it may also have lost that its owner ended it.
         with suppress(RedisError):

@@ -63,8 +63,7 @@ class Bearer(NamedTuple):
     election and a voter, and its `login` is the generation of the personal link. The `login` of one
     `by_trustee_link` is the election that the link is for.
 
-    `second_step_at` is the entry with the authenticator app whose step the login has passed, or 0. With
-    `asks_again`, a lasting change needs a recent code of that step.
+    `second_step_at` is the entry with the authenticator app whose step the login has passed, or 0.
     """
 
     user: bytes
@@ -74,11 +73,15 @@ class Bearer(NamedTuple):
     by_link: bool = False
     by_trustee_link: bool = False
     second_step_at: int = 0
-    asks_again: bool = False
 
     @property
     def has_account(self) -> bool:
         return not (self.by_code or self.by_link)
+
+    @property
+    def is_full_login(self) -> bool:
+        """Tells whether it is a login with the account's roles. An API key has no login."""
+        return bool(self.login) and self.has_account and not (self.voting or self.by_trustee_link)
 
 
 class AccessTokens:
@@ -108,7 +111,6 @@ class AccessTokens:
         by_link: bool = False,
         by_trustee_link: bool = False,
         second_step_at: int = 0,
-        asks_again: bool = False,
     ) -> str:
         now, scope = int(time()), BY_LINK if by_link else BY_CODE if by_code else VOTING if voting else ""
         scope = BY_TRUSTEE_LINK if by_trustee_link else scope
@@ -124,7 +126,6 @@ class AccessTokens:
             **({"sid": b64(login)} if login else {}),
             **({"scope": scope} if scope else {}),
             **({"second_step_at": second_step_at} if second_step_at else {}),
-            **({"second_step_again": True} if asks_again else {}),
         }
         return jwt.encode(claims, signer.key, headers={"kid": signer.kid})
 
@@ -153,9 +154,7 @@ class AccessTokens:
             scope, login = claims.get("scope"), unb64(str(claims.get("sid", "")))
             user = unb64(str(claims["sub"]), 2 * USER_BYTES if scope == BY_LINK else USER_BYTES)
             bearer = Bearer(user, login, scope == VOTING, scope == BY_CODE, scope == BY_LINK, scope == BY_TRUSTEE_LINK)
-            bearer = bearer._replace(
-                second_step_at=int(claims.get("second_step_at", 0)), asks_again="second_step_again" in claims
-            )
+            bearer = bearer._replace(second_step_at=int(claims.get("second_step_at", 0)))
             return bearer, int(claims["exp"])
         except (jwt.InvalidTokenError, ValueError) as error:
             raise Refused("InvalidToken", "the access token is wrong or too old") from error
@@ -182,20 +181,19 @@ def _jwk(public: Ed25519PublicKey | RSAPublicKey) -> dict[str, str]:
 # one hidden (`_hide`), and for how many ms an answer may have been lost. Returns the next token, hidden. If the last
 # answer was lost, returns the same one again.
 _ROTATE = """
-local kept = redis.call(
-    'HMGET', KEYS[1], 'token', 'user', 'ends', 'before', 'hidden', 'used', 'scope', 'second_step', 'again')
+local kept = redis.call('HMGET', KEYS[1], 'token', 'user', 'ends', 'before', 'hidden', 'used', 'scope', 'second_step')
 local left = tonumber(kept[3] or 0) - tonumber(ARGV[4])
 if not kept[1] or left <= 0 then return {'unknown'} end
 if kept[1] ~= ARGV[1] then
     if kept[4] == ARGV[1] and tonumber(ARGV[4]) - tonumber(kept[6]) <= tonumber(ARGV[6]) then
         redis.call('HDEL', KEYS[1], 'before', 'hidden')
-        return {'rotated', kept[2], kept[5], kept[7], kept[8], kept[9]}
+        return {'rotated', kept[2], kept[5], kept[7], kept[8]}
     end
     return {'reused'}
 end
 redis.call('HSET', KEYS[1], 'token', ARGV[2], 'used', ARGV[4], 'before', ARGV[1], 'hidden', ARGV[5])
 redis.call('PEXPIRE', KEYS[1], math.min(tonumber(ARGV[3]), left))
-return {'rotated', kept[2], ARGV[5], kept[7], kept[8], kept[9]}
+return {'rotated', kept[2], ARGV[5], kept[7], kept[8]}
 """
 
 
@@ -228,16 +226,13 @@ class RefreshTokens:
         self._redis, self._lifetime_ms, self._most_ms = redis, lifetime_s * 1000, most_s * 1000
         self._rotate, self._end = redis.register_script(_ROTATE), redis.register_script(_END)
 
-    async def issue(
-        self, user: bytes, *, voting: bool = False, second_step_at: int = 0, asks_again: bool = False
-    ) -> str:
+    async def issue(self, user: bytes, *, voting: bool = False, second_step_at: int = 0) -> str:
         """Begins a login and returns its first refresh token."""
         family, secret = secrets.token_bytes(FAMILY_BYTES), secrets.token_bytes(SECRET_BYTES)
         async with self._redis.pipeline(transaction=True) as pipe:
             now = _now_ms()
             kept: dict[Any, Any] = {"token": sha256(secret).digest(), "user": user, "ends": now + self._most_ms}
             kept |= {"second_step": second_step_at} if second_step_at else {}
-            kept |= {"again": 1} if asks_again else {}
             pipe.hset(_family(family), mapping={**kept, "began": now, "used": now, "scope": VOTING if voting else ""})
             pipe.pexpire(_family(family), min(self._lifetime_ms, self._most_ms))
             pipe.sadd(_sessions(user), family.hex())
@@ -258,11 +253,9 @@ class RefreshTokens:
             raise Refused("InvalidToken", "the token was used before: this login has been ended")
         if outcome != b"rotated" or not await self.is_listed(rest[0], family):
             raise Refused("InvalidToken", "the refresh token is wrong or too old")
-        user, hidden, scope, second_step_at, again = rest
+        user, hidden, scope, second_step_at = rest
         await self._redis.pexpire(_sessions(user), self._lifetime_ms)
-        bearer = Bearer(
-            user, family, scope == VOTING.encode(), second_step_at=int(second_step_at or 0), asks_again=bool(again)
-        )
+        bearer = Bearer(user, family, scope == VOTING.encode(), second_step_at=int(second_step_at or 0))
         return bearer, b64(family + _hide(hidden, secret))
 
     async def is_listed(self, user: bytes, family: bytes) -> bool:

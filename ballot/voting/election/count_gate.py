@@ -16,7 +16,19 @@ from .. import tables as t
 from ..definitions.moment import to_time
 from ..life_cycle import UNCOUNTED, When, before_close_or
 from ..state import View, put
-from .book import Changes, Decided, Denied, Violation, change, decision, definition_of, election_of, happens, organised_by, rule
+from .book import (
+    Changes,
+    Decided,
+    Denied,
+    Violation,
+    change,
+    decision,
+    definition_of,
+    election_of,
+    happens,
+    organised_by,
+    rule,
+)
 from .messages import Cause, Command, CorrectionKind, Hash, Id, OrderBytes, OrderedEvent
 from .topic import Topic
 

@@ -9,7 +9,7 @@ from msgspec import UNSET, UnsetType
 from ....mail.address import normal_address
 from ....mail.letter import Language, choose_language
 from ...actions.accounts import Accounts, Asking, User
-from ...plumbing.describe import SECOND_STEP_AGAIN_HEADER, SECOND_STEP_HEADER, SECOND_STEP_REFUSALS, route
+from ...plumbing.describe import SECOND_STEP_HEADER, SECOND_STEP_REFUSALS, route
 from ...plumbing.fields import AccessToken, DeviceToken, MailedChallenge, SignInElection, TokenLifetime, TokenType
 from ...plumbing.parse import B64, Input, Text, doc, matching
 from ...services import Routes, Services
@@ -122,22 +122,12 @@ class AccountRoutes(Routes):
     def _tokens(self, user: User, refresh_token: str, bearer: Bearer) -> TokenSet:
         tokens = self._services.tokens
         device = self._services.devices.issue(self._services.deps.vault.address_tag(user.email))
-        access_token = tokens.issue(
-            user.id,
-            bearer.login,
-            voting=bearer.voting,
-            second_step_at=bearer.second_step_at,
-            asks_again=bearer.asks_again,
-        )
+        access_token = tokens.issue(user.id, bearer.login, voting=bearer.voting, second_step_at=bearer.second_step_at)
         return TokenSet(access_token, refresh_token, "Bearer", tokens.lifetime_s, user, device, bearer.voting)
 
-    async def _begin_login(self, req: Request, user: User, proof: Proof, *, voting: bool = False) -> TokenSet:
-        earlier = req.context.bearer
-        asks_again = req.get_header(SECOND_STEP_AGAIN_HEADER) == "1" or bool(earlier and earlier.asks_again)
-        token = await self._services.refresh_tokens.issue(
-            user.id, voting=voting, second_step_at=proof.second_step_at, asks_again=asks_again
-        )
-        bearer = Bearer(user.id, login_of(token), voting, second_step_at=proof.second_step_at, asks_again=asks_again)
+    async def _begin_login(self, user: User, proof: Proof, *, voting: bool = False) -> TokenSet:
+        token = await self._services.refresh_tokens.issue(user.id, voting=voting, second_step_at=proof.second_step_at)
+        bearer = Bearer(user.id, login_of(token), voting, second_step_at=proof.second_step_at)
         await self._services.second_step.note_sign_in(bearer.login, proof)
         tokens = self._tokens(user, token, bearer)
         if proof.factor != "recovery":
@@ -146,7 +136,7 @@ class AccountRoutes(Routes):
 
     async def _replace_login(self, req: Request, user: User, second_step_at: int) -> TokenSet:
         """Begins a login in place of the request's own, whose last code counts for the rest of its time."""
-        tokens = await self._begin_login(req, user, Proof(second_step_at))
+        tokens = await self._begin_login(user, Proof(second_step_at))
         old = CodeScope("login", req.context.bearer.login, req.context.second_step_at)
         new = CodeScope("login", login_of(tokens.refresh_token), second_step_at)
         await self._services.second_step.recent_codes.carry_over(old, new)
@@ -226,7 +216,7 @@ class Auth(AccountRoutes):
         client = await self._accounts.take_turn(req)
         asked = Asked(body.challenge, body.code, req.get_header("Idempotency-Key"))
         user, proof = await self._accounts.enter(req, client, asked, body.password, voting=body.voting)
-        return await self._begin_login(req, user, proof, voting=body.voting)
+        return await self._begin_login(user, proof, voting=body.voting)
 
     @route("POST /api/auth/refresh", "anyone", "InvalidToken")
     async def refresh(self, body: RefreshBody) -> TokenSet:

@@ -130,7 +130,7 @@ class Organisation(AccountRoutes):
             await self._accounts.allow_code(address)
         log.info("provider accepted", extra={"user": user.hex()})
         owner = await self._accounts.user(user, voting=asked.voting)
-        return await self._begin_login(req, owner, proof, voting=asked.voting)
+        return await self._begin_login(owner, proof, voting=asked.voting)
 
     def _ticket(self, body: Returned) -> _Ticket:
         """The sign-in that this is the provider's yes to. Raises Refused."""

@@ -107,12 +107,12 @@ class SessionList(msgspec.Struct, frozen=True):
 
 
 class SignOut(Input, frozen=True):
-    revoke_api_keys: Annotated[bool, doc("Whoever had one of the logins could have created a key.")] = False
+    revoke_api_keys: Annotated[bool, doc("Whoever had one of the logins could have created a key.")] = True
 
 
 class SignOutByAddress(Input, frozen=True):
     email: Text
-    revoke_api_keys: Annotated[bool, doc("Whoever had one of the logins could have created a key.")] = False
+    revoke_api_keys: Annotated[bool, doc("Whoever had one of the logins could have created a key.")] = True
 
 
 class SignedOut(msgspec.Struct, frozen=True):
@@ -127,7 +127,7 @@ class Sessions(AccountRoutes):
 
     @route("POST /api/auth/sessions/end-others", "user")
     async def end_other_sessions(self, req: Request, user: bytes, body: SignOut) -> SignedOut:
-        """End every login of the user but this one.
+        """End every login of the user but this one, and revoke the API keys.
 
         Access tokens of people with a role end with it. Others end by themselves, within fifteen minutes.
         """
@@ -137,7 +137,7 @@ class Sessions(AccountRoutes):
 
     @route("POST /api/users/sign-out", "admin", "BadAddress UnknownUser", example={"email": "lost-laptop@example.org"})
     async def sign_user_out(self, req: Request, body: SignOutByAddress) -> SignedOut:
-        """End every login of the account with this address.
+        """End every login of the account with this address, and revoke its API keys.
 
         If it is the admin's own, this login goes on. This is a POST, so that the address is in no URL.
         """

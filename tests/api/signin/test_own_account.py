@@ -51,7 +51,7 @@ async def test_signing_out_elsewhere_spares_this_login_and_does_not_make_it_new(
     laptop = await town.account(owner.email)
     key = script(town, await create(laptop, name="Of the thief"))
     before = (await owner.api.ask("GET", "/api/auth/sessions")).json()["sessions"]
-    answer = (await owner.api.ask("POST", END_OTHERS, {"revoke_api_keys": revokes_keys})).json()
+    answer = (await owner.api.ask("POST", END_OTHERS, {} if revokes_keys else {"revoke_api_keys": False})).json()
     assert answer == {"revoked_api_keys": ["Of the thief"] * revokes_keys}
     after = (await owner.api.ask("GET", "/api/auth/sessions")).json()["sessions"]
     assert len(before) == 2 and after == [login for login in before if login["is_current"]]
@@ -72,7 +72,7 @@ async def test_only_an_admin_ends_another_persons_logins(town):
     admin = await town.admin()
     owner, _ = await organiser(town)
     key = script(town, await create(owner))
-    body = {"email": owner.email.upper(), "revoke_api_keys": True}
+    body = {"email": owner.email.upper()}
     assert await refusal(town.organiser_account.api.ask("POST", "/api/users/sign-out", body)) == "RoleMissing"
     assert await refusal(admin.api.ask("POST", "/api/users/sign-out", {"email": "nobody@example.org"})) == "UnknownUser"
     assert (await admin.api.ask("POST", "/api/users/sign-out", body)).json() == {"revoked_api_keys": ["Nightly list"]}

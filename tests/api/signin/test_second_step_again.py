@@ -37,14 +37,12 @@ async def protected(town, clock):
     owner = await town.account()
     for role in ("organiser", "admin"):
         await town.cluster.grant(owner.email, role)
-    owner.api.second_step_again = True
     return owner, await set_up_app(owner, clock)
 
 
 async def browser(town, owner, code):
     """Signs in anew with this code of the second step, and has no other."""
     api = Api(town.line, ask_second_step=lambda _: asyncio.sleep(0, code))
-    api.second_step_again = True
     account = Account(api, owner.email, PASSWORD, town.postbox.code)
     await account.sign_in()
     api.ask_second_step = None
@@ -92,7 +90,7 @@ async def test_a_found_browser_is_asked_for_every_lasting_change(town, clock, mo
     assert await refusal(create(owner)) == ""
 
 
-async def test_a_program_is_asked_again_only_if_it_has_asked_for_that(town, clock):
+async def test_a_program_is_asked_again_too(town, clock):
     owner, app = await protected(town, clock)
     loop = asyncio.get_running_loop()
 
@@ -103,19 +101,18 @@ async def test_a_program_is_asked_again_only_if_it_has_asked_for_that(town, cloc
         questions.append(error)
         return app.code()
 
-    for again, count in ((False, 1), (True, 2)):
+    for options in ({}, {"second_step_again": True}):
         questions = []
         club = Ballot(town.cluster.nodes[0].url)
-        await asyncio.to_thread(club.login, owner.email, "", ask_code, ask_second_step, second_step_again=again)
+        await asyncio.to_thread(club.login, owner.email, "", ask_code, ask_second_step, **options)
         clock.outlive_codes()
         await asyncio.to_thread(club.request, "POST", "/api/roles", {"email": "ben@example.org", "role": "organiser"})
-        assert len(questions) == count
+        assert len(questions) == 2
 
 
 async def test_a_new_password_begins_a_login_that_asks_again_too(town, clock):
     owner, _ = await protected(town, clock)
     fields = {"new_password": NEW, "refresh_token": owner.refresh_token}
-    owner.api.second_step_again = False
     take_login(owner, await call(owner, "/api/auth/password/change", fields))
     assert await refusal(create(owner)) == ""
     clock.outlive_codes()

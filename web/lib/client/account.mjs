@@ -35,8 +35,6 @@ export class Account {
   #codeKey;
   /** What the last reset gave in return for its second step. */
   #secondStepPass = "";
-  /** Whether logins that begin here need their second step again for lasting changes. */
-  secondStepAgain = false;
   /** Whom the mail with the last code is from. */
   sender = "";
   /** Whether this network has asked for so many codes that they go only to people on a roll or with a role. */
@@ -270,7 +268,6 @@ export class Account {
     if (method === "POST" || method === "PATCH") headers["Idempotency-Key"] ??= crypto.randomUUID();
     const token = path.startsWith("/api/auth/otp") ? "" : await this.accessToken();
     if (token) headers.Authorization = `Bearer ${token}`;
-    if (this.secondStepAgain && method !== "GET") headers["Second-Step-Again"] = "1";
     const { language } = this.occasion();
     if (language) headers["Accept-Language"] = language;
     if (this.#index) headers["Ledger-Index"] = String(this.#index);

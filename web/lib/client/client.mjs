@@ -48,8 +48,8 @@ export { NoAnswer, Refused, UnconfirmedRecovery, Untrusted };
  *
  * @typedef {object} Options
  * @property {boolean} [keepLogin] The login survives a reload, and ends with the tab.
- * @property {boolean} [secondStepAgain] A lasting change calls `askSecondStep` again, if the last code is over five
- *   minutes old.
+ * @property {true} [secondStepAgain] Always on: a lasting change calls `askSecondStep` again, if the last code is
+ *   over five minutes old.
  * @property {string | string[]} [casts] Other addresses of the nodes, for ballots alone.
  * @property {string | Uint8Array} [genesis] The log's first entry as its operator publishes it: its hash in hex, or the
  *   file. Without it, the one that the nodes showed first.
@@ -101,15 +101,11 @@ export class Ballot {
    *   when one does not answer.
    * @param {Options} [options]
    */
-  constructor(
-    nodes,
-    { casts = nodes, genesis, keepLogin = false, secondStepAgain = false, acceptedRecoveries = [] } = {},
-  ) {
+  constructor(nodes, { casts = nodes, genesis, keepLogin = false, acceptedRecoveries = [] } = {}) {
     const urls = baseUrls("nodes", nodes);
     requireGenesis(genesis);
     this.account = new Account(urls, keepLogin ? new LoginStore(false, true, `ballot login at ${urls[0]}`) : memory());
     this.account.followsRollbacks = true;
-    this.account.secondStepAgain = secondStepAgain;
     this.#used = keepLogin ? inTab(`ballot elections at ${urls[0]}`) : /** @type {Kept<any>} */ (memory());
     this.casts = Array.isArray(casts) && !casts.length ? urls : baseUrls("casts", casts);
     this.genesis = genesis || undefined;
