@@ -54,7 +54,16 @@ def test_ties_are_named_and_the_lot_can_be_that_of_an_election(tmp_path: Path) -
         for n in range(8)
     }
     assert drawn == {0, 1}
-    assert "Ada and Bo were tied. " in run(file, "--method", "plurality").output
+    assert "Ada and Bo were tied. " in run(file, "--method", "plurality", "--rule", "ties=lot").output
+
+
+@pytest.mark.parametrize("method", ["plurality", "approval", "irv", "stv", "borda"])
+def test_without_a_lot_a_tied_seat_stays_open(tmp_path: Path, method: str) -> None:
+    file = tmp_path / "tie.csv"
+    file.write_text("count,answer\n3,Ada\n3,Bo\n")
+    report = json.loads(run(file, "--method", method, "--json").output)
+    assert (report["outcome"]["winners"], report["decision"]["tie"]["candidates"]) == ([], ["Ada", "Bo"])
+    assert "--lot" in report["notes"][-1]
 
 
 DROP = ("--rule", "drop_in_round_1=UWI")
@@ -75,10 +84,10 @@ DROP = ("--rule", "drop_in_round_1=UWI")
         ("08-same-name.blt", "irv", "two options have the same name"),
         ("09-semicolons.csv", "irv", "elected: Joon   margin: 2"),
         ("10-more-ranks-than-candidates.csv", "irv", "elected: Joon   margin: 1"),
-        ("11-three-equal-at-the-end.csv", "irv", "Joon, Mira and Petra were tied. By lot Petra leaves the count"),
+        ("11-three-equal-at-the-end.csv", "irv", "Tied: Joon, Mira and Petra."),
         ("12-last-two-equal.csv", "irv", "Joon and Mira were tied. Joon had fewer votes in an earlier round"),
-        ("13-one-ballot-three-seats.blt", "stv", "elected: Mira, Petra, Joon   margin: 0"),
-        ("13b-one-ballot-one-mark.blt", "stv", "elected: Mira, Petra   margin: 0"),
+        ("13-one-ballot-three-seats.blt", "stv", "Mira is elected. 2 seats stay open."),
+        ("13b-one-ballot-one-mark.blt", "stv", "Mira is elected. 1 seat stays open."),
         ("14-only-withdrawn-ranked.blt", "irv", "elected: Mira   margin: 2"),
         ("15-typed-twice.blt", "irv", "elected: Mira   margin: 1"),
         ("16-batch-edge.csv", "irv", "elected: Joon   margin: 2"),
@@ -93,7 +102,7 @@ DROP = ("--rule", "drop_in_round_1=UWI")
         ("23b-no-ballots.blt", "stv", "elected: nobody   margin: 0"),
         ("24-quota-exact.blt", "stv", "elected: Mira, Joon   margin: 2"),
         ("25-leader-short-of-half-of-all.csv", "irv", "elected: Mira   margin: 5"),
-        ("26-schulze-no-preference.csv", "schulze", "elected: Petra   margin: 0"),
+        ("26-schulze-no-preference.csv", "schulze", "Tied: Mira and Petra."),
         ("27-schulze-all-equal.csv", "schulze", "elected: Joon   margin: 2"),
         ("29-no-write-ins-this-time.csv", "irv", "Nobody has a vote under the name 'UWI', so nobody is dropped"),
     ],
