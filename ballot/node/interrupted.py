@@ -138,7 +138,7 @@ async def _order_mail(services: Services, row: ElectionRow) -> str:
 async def _repeat(services: Services, row: ElectionRow) -> str:
     try:
         if row.meeting:
-            await repeat_cancelled(services, row.organiser, row.election, yes_no_if_alone=True)
+            await repeat_cancelled(services, row.organiser, row.election)
         else:
             await reissue_as_draft(services, row)
     except Exception as error:  # The election is safe, and no fault in its repeat may keep the whole server down.

@@ -87,7 +87,7 @@ class AnnulBody(ReasonBody, frozen=True):
             "round that could not be repeated without those who withdrew, and nobody left it by a ruling."
         ),
     ] = None
-    yes_no_if_alone: YesNoIfAlone = False
+    yes_no_if_alone: YesNoIfAlone = True
     ruling_orders: Annotated[
         list[OrderText],
         msgspec.Meta(max_length=MAX_RULINGS),
@@ -96,7 +96,7 @@ class AnnulBody(ReasonBody, frozen=True):
 
 
 class RepeatBody(Input, frozen=True):
-    yes_no_if_alone: YesNoIfAlone = False
+    yes_no_if_alone: YesNoIfAlone = True
     nominated: Annotated[
         list[LateNominee],
         msgspec.Meta(max_length=MAX_OPTIONS),

@@ -258,7 +258,7 @@ async def vote_again(script, committee):
     await repeat.open()
     await repeat.post("/cancel")
     script.ids["election"] = repeat.id
-    await script.refuses("repeatVote", {}, {"yes_no_if_alone": True})
+    await script.refuses("repeatVote", {}, {"yes_no_if_alone": False})
 
 
 async def change_states(script, committee):

@@ -1,4 +1,4 @@
-"""A further round's only candidate faces Yes and No if the request asks for it."""
+"""A further round's only candidate faces Yes and No, unless the request says otherwise."""
 
 import pytest
 
@@ -19,8 +19,8 @@ async def vacancy(committee, method="approval", **fields):
     return first
 
 
-async def test_the_default_is_an_ordinary_ballot(committee):
-    second = await (await vacancy(committee)).make("/second-round", nominated=[{"name": "Cy"}])
+async def test_statutes_may_want_an_ordinary_ballot(committee):
+    second = await (await vacancy(committee)).make("/second-round", nominated=[{"name": "Cy"}], yes_no_if_alone=False)
     assert (await second.get())["questions"][0]["options"] == ["Cy"]
 
 
@@ -34,7 +34,7 @@ async def test_no_defeats_her_and_neither_audit_reports_a_changed_rule(town):
     }
     for method, fields in methods.items():
         first = await vacancy(committee, method, **fields)
-        second = await first.make("/second-round", nominated=[{"name": "Cy"}], yes_no_if_alone=True)
+        second = await first.make("/second-round", nominated=[{"name": "Cy"}])
         [question] = (await second.open())["questions"]
         assert (question["method"], question["options"], question["rules"]["none_of_these"]) == ("plurality", YES_NO, 1)
         results = await second.count({"Cy": 1, "None of these": 6})
@@ -47,15 +47,13 @@ async def test_no_defeats_her_and_neither_audit_reports_a_changed_rule(town):
 
 
 async def test_rivals_and_an_answer_of_the_organisers_own_are_left_alone(committee):
-    second = await (await vacancy(committee)).make(
-        "/second-round", nominated=[{"name": "Cy"}, {"name": "Di"}], yes_no_if_alone=True
-    )
+    second = await (await vacancy(committee)).make("/second-round", nominated=[{"name": "Cy"}, {"name": "Di"}])
     assert (await second.get())["questions"][0]["options"] == ["Cy", "Di"]
     reopen = {"name": "Reopen nominations", "id": "reopen"}
     first = await vacancy(
         committee, candidates=[{"name": "Ada"}, {"name": "Bo"}, reopen], rules={"none_of_these": "reopen"}
     )
-    second = await first.make("/second-round", nominated=[{"name": "Cy"}], yes_no_if_alone=True)
+    second = await first.make("/second-round", nominated=[{"name": "Cy"}])
     [question] = (await second.get())["questions"]
     assert (question["method"], question["options"]) == ("approval", ["Cy", "Reopen nominations"])
 
@@ -64,6 +62,6 @@ async def test_a_correction_asks_yes_or_no_when_her_rival_has_withdrawn(committe
     second = await (await vacancy(committee)).make("/second-round", nominated=[{"name": "Cy"}, {"name": "Di"}])
     await second.open()
     await second.post("/withdraw", question=0, name="Di")
-    corrected = await second.make("/reissue", mail=False, yes_no_if_alone=True)
+    corrected = await second.make("/reissue", mail=False)
     assert (await corrected.get())["questions"][0]["options"] == YES_NO
     assert winners(await corrected.count({"Cy": 6, "None of these": 1})) == [["Cy"]]

@@ -121,7 +121,6 @@ export class Annulling {
         const fields = {
           reason,
           repeat: null,
-          yes_no_if_alone: true,
           ...(gone.length > 0 && { reinstate }),
           ...(rulingOrders.length > 0 && { ruling_orders: rulingOrders }),
         };

@@ -111,7 +111,7 @@ export class Correcting extends Component {
     const { election, draft, path } = desk;
     const isSigned = election.way !== "mail" && election.status !== "cancelled";
     const query = isSigned ? `?order=${await (await loadCodeTools()).orderFor(desk, election, "cancel", {})}` : "";
-    const body = { ...correctionBody(election, draft), reason: this.form.values.reason, yes_no_if_alone: true };
+    const body = { ...correctionBody(election, draft), reason: this.form.values.reason };
     if (this.ownKey.isChosen) Object.assign(body, { send: false, mail: false });
     try {
       const headers = { "Idempotency-Key": this.#key };
