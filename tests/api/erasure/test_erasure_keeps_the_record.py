@@ -284,11 +284,12 @@ class Club:
     async def answers(self):
         """Of every route that reads one election or meeting, except streams."""
         paths = (await self.ask("GET", "/api/openapi.json"))["paths"]
-        paths = [path for path, methods in paths.items() if "get" in methods and path.count("{") == 1]
+        media = {path: str(methods["get"]["responses"]) for path, methods in paths.items() if "get" in methods}
+        paths = [path for path in media if "text/event-stream" not in media[path] and path.count("{") == 1]
         paths = [path for path in paths if re.match("/api/(elections|meetings)/", path)]
         answers = []
         for election in {*self.held, *self.votes, *self.deleted}:
-            for path in (path for path in paths if not path.endswith(("/events", "/live"))):
+            for path in paths:
                 with suppress(Refused):
                     reply = await self.server.organiser_account.api.ask("GET", re.sub("{.*}", b64(election), path))
                     answers.append(reply.body.decode(errors="replace"))
