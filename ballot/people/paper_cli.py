@@ -108,7 +108,7 @@ def ballots(
 
     Write blank or spoilt in place of an answer where a ballot is. If the members differ in weight or group, add the
     columns weight and group; in a named vote, the column member. If another organiser has entered the same ballots,
-    this confirms them. The count then begins, so nobody can be ticked off afterwards.
+    this confirms them. The count begins once they are final.
     """
 
     async def work(held: Keeping) -> dict[str, Any]:

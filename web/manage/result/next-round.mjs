@@ -168,7 +168,7 @@ export function withdrawalButton(results) {
 const tidyAnswers = (answers = {}) =>
   Object.fromEntries(Object.entries(answers).map(([detail, answer]) => [detail, tidyText(answer)]));
 
-/** The fields of POST …/second-round. A lone candidate faces Yes and No, or one vote would elect her. @param {string} id */
+/** The fields of POST …/second-round. @param {string} id */
 export const roundBody = (id) => ({ ...changesTo(id), decide_ties: true });
 
 /** What the organiser has changed about the round. @param {string} id */
