@@ -174,8 +174,12 @@ async def test_with_paper_the_count_waits_until_the_committee_says_that_none_cam
         async with page.expect_response(lambda response: response.request.method == "PATCH"):
             await page.get_by_label("Members may also vote on paper").check()
         await sue.show(f"{b64(election)}/dates")
-        await expect(page.locator("#publish option")).to_have_text(["Once the papers are entered"])
+        await expect(page.locator("#publish option")).to_have_text(["Once the papers are entered", "At a later time"])
         await look(page, "paper-dates")
+        await page.select_option("#publish", "time")
+        await says(page, "The count waits until you enter the paper ballots")
+        await look(page, "paper-dates-time")
+        await page.select_option("#publish", "paper")
         await sue.show(f"{b64(election)}/review")
         await says(page, "The count waits until you enter the paper ballots")
         await press(page, "Open the vote")
