@@ -38,6 +38,7 @@ async def prepare(page, voters):
     await page.click("main button.main")
     await page.wait_for_selector("#quorum-error")
     await page.fill("#quorum", "3/4")
+    await page.get_by_label("A vote without this quorum decides nothing").uncheck()
     await page.reload()
     await expect(page.locator("#opens_at")).to_have_value("2090-05-04T19:00")
     await look(page, "new")

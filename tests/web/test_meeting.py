@@ -140,7 +140,7 @@ class Hall:
 @pytest.mark.extended
 async def test_a_hall_votes_on_phones_and_reads_the_verdict_on_the_wall(pages: Pages, tmp_path: Path) -> None:
     town = pages.town
-    chair, meeting = await called(town, f"{ANN},Ann;{BO_AND_CY},Bo;{BO_AND_CY},Cy", quorum=2)
+    chair, meeting = await called(town, f"{ANN},Ann;{BO_AND_CY},Bo;{BO_AND_CY},Cy", quorum=2, needs_quorum=False)
     first = await chair.add_vote(
         motion("Are the accounts approved?", full_text=" ".join(["The meeting resolves."] * 40))
     )
