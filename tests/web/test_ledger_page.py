@@ -115,7 +115,7 @@ def cancelled(town):
 @pytest.mark.extended
 async def test_the_check_page_claims_no_count_for_an_election_without_a_vote(pages, concluded):
     async with pages.at(f"/check/#{concluded}") as page:
-        for label in ("Check everything", "Check those too"):
+        for label in ("Check everything", "Check all that I may read"):
             await page.get_by_role("button", name=label).click()
             await expect(page.get_by_role("button", name=label)).to_have_count(0)
             await page.get_by_text("For comparing with others").wait_for()
