@@ -231,8 +231,8 @@ class Club:
     async def _vote_and_count(self, election, online, on_paper, weight, trustees=()):
         await self._cast(election, online)
         await self.organiser.tick_paper_voters(election, [on_paper])
-        await self.organiser.close(election)
-        await self.organiser.start_count(election)
+        if (await self.organiser.close(election))["count_waits"]:
+            await self.organiser.start_count(election)
         counts = [QuestionCount([AnswerCount([self.dice.randrange(2)], 1)], 0)]
         await self.organiser.enter_paper_ballots(election, [PaperBatch([b64(on_paper)], weight, "", counts)])
         for trustee in trustees:
