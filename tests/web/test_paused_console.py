@@ -57,6 +57,8 @@ async def test_she_sees_the_costs_and_lets_the_vote_go_on_while_a_stale_tab_cann
         await press(page, "Deadline")
         await page.get_by_role("dialog").get_by_role("button", name="Close the vote now").click()
         await page.click("#confirmation button.main")
+        await town.organiser.wait_for(election, ["closed", "published"], 60)
+        await town.organiser.start_count(election)
         await town.organiser.wait_for(election, ["tallied"], 60)
         await page.goto(f"{pages.url}/manage/#{b64(election)}/results")
         await says(page, "lost any votes cast between")
