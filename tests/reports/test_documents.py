@@ -224,7 +224,7 @@ def test_downloaded_ballots_give_the_same_count_again(method, ballots, tmp_path)
     files = {"csv": as_csv(question, Counter(ballots))} | (
         {"blt": as_blt(question, ballots)} if fits_blt(question) else {}
     )
-    options = [*(f"--option={name}" for name in NAMES), *(f"--grade={grade}" for grade in grades)]
+    options = [*(f"--option={name}" for name in NAMES), *(f"--grade={grade}" for grade in grades), f"--lot={0:064x}"]
     for form, content in files.items():
         (path := tmp_path / f"ballots.{form}").write_bytes(content)
         run = CliRunner().invoke(main, ["replay", "count", str(path), "--method", method, "--json", *options])
