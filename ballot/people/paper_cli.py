@@ -15,7 +15,7 @@ from ..ledger.format.base64url import unb64
 from ..replay.command_group import CommandGroup
 from ..replay.count.ballot_file import BallotFileError
 from ..replay.count.paper_file import BLANK, SPOILT, PaperLine, question_count, read_paper_file
-from ..voting.anonymity import exposed_in_batch, is_exposed_by_reentry
+from ..voting.anonymity import exposed_in_batch
 from ..voting.counting import METHODS
 from ..voting.counting.irv import OVERVOTED
 from ..voting.counting.method import NO_NUMBER, Form
@@ -24,7 +24,7 @@ from ..voting.definitions.question import Question
 from ..voting.franchise import Franchise
 from ..voting.merging import class_for
 from ..voting.orders import MOST_ORDERED
-from ..voting.paper import Answer, PaperBatch
+from ..voting.paper import Answer, PaperBatch, encode_paper, paper_digest
 from ..voting.scheme import is_named_vote
 from .code_keeping import Keeping, keeping, signing_options
 from .prompts import ElectionCommand, confirm, election_argument, run, tell, yes_option
@@ -32,11 +32,6 @@ from .proxies_cli import voter_finder
 
 Fields = Mapping[str, Any]
 Finder = Callable[[str], Fields]
-
-REENTRY_WARNING = (
-    "WARNING: the paper ballots that were entered before stay public. If new ones differ by only a few members, "
-    "comparing the two shows how these voted"
-)
 
 
 @click.group(cls=CommandGroup, short_help="Record votes on paper or by hand.")
@@ -67,8 +62,6 @@ def voted(election: bytes, members: tuple[str, ...], undo: bool, **options: Any)
     async def work(held: Keeping) -> dict[str, Any]:
         shown = await held.organiser.election(election)
         find = await voter_finder(held, shown)
-        if not is_named_vote(shown.get("scheme")) and (await held.organiser.paper(election))["entered"]:
-            tell(REENTRY_WARNING)
         chosen = {find(member)["id"]: member for member in members}
         reasons: dict[str, str] = {}
 
@@ -133,15 +126,14 @@ def ballots(
         for line in _described(questions, batches, state["voters"], is_secret=not is_named and not shown["meeting"]):
             tell(line)
         if entered and entered["may_confirm"] and _totals(questions, _entered(state)) == _totals(questions, batches):
-            confirm(yes, "Another organiser has entered the same. Confirm them? Then they cannot be changed")
-            return _state(await held.signer.confirm_paper_ballots(election, unb64(entered["digest"])))
+            confirm(yes, "Another organiser has entered the same. Confirm them? Then they are public and final")
+            return _state(await held.signer.confirm_paper_ballots(election, _digest(state)))
         if entered:
             tell("These replace the paper ballots that were entered before.")
-            entries = [[batch.voters for batch in entry] for entry in (_entered(state), batches)]
-            if not is_named and is_exposed_by_reentry(entries):
-                tell(REENTRY_WARNING)
-        finality = "" if state["needs_confirming"] else ", and cannot be changed"
-        confirm(yes, f"Enter them? Then everybody who reads the election can see them{finality}")
+        if state["needs_confirming"]:
+            confirm(yes, "Enter them? They stay private until another organiser confirms them")
+        else:
+            confirm(yes, "Enter them? Then everybody who reads the election can see them, and they cannot be changed")
         if is_held:
             await held.signer.start_count(election)
         return _state(await held.signer.enter_paper_ballots(election, batches, version=state["version"]))
@@ -163,8 +155,8 @@ def confirm_ballots(election: bytes, yes: bool, **options: Any) -> None:
         questions = msgspec.convert(shown["questions"], list[Question])
         for line in _described(questions, _entered(state), state["voters"], is_secret=False):
             tell(line)
-        confirm(yes, "Is that what the papers say? Then it cannot be changed")
-        return _state(await held.signer.confirm_paper_ballots(election, unb64(state["entered"]["digest"])))
+        confirm(yes, "Is that what the papers say? Then it is public, and cannot be changed")
+        return _state(await held.signer.confirm_paper_ballots(election, _digest(state)))
 
     run(keeping, work, options, _state_text)
 
@@ -194,6 +186,12 @@ def none_came_in(election: bytes, yes: bool, **options: Any) -> None:
 
 def _entered(state: Fields) -> list[PaperBatch]:
     return msgspec.convert(state["entered"]["batches"], list[PaperBatch])
+
+
+def _digest(state: Fields) -> bytes:
+    """Computes what a confirmation signs from the ballots that were shown, so that no node can swap them."""
+    salt = state["entered"]["salt"]
+    return paper_digest(encode_paper(_entered(state)), unb64(salt) if salt else None)
 
 
 def _state(state: Fields) -> dict[str, Any]:

@@ -170,8 +170,8 @@ def exposed_in_batch(size: int) -> int:
 def is_exposed_by_reentry(entries: Sequence[Sequence[Collection[Hashable]]]) -> bool:
     """Tells whether paper ballots that were replaced give more away than the last ones do alone.
 
-    Each entry has the voters of each of its batches, the oldest first. All stay in the log, so a vote hides only among
-    those who were in the same batch every time.
+    Each entry has the voters of each of its batches, the oldest first. Before format 11 even unconfirmed entries were
+    public, so a vote hides only among those who were in the same batch every time.
     """
     places = defaultdict[Hashable, list[tuple[int, int]]](list)
     for entry, batches in enumerate(entries):

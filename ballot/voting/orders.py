@@ -97,7 +97,7 @@ def ticking(voters: Iterable[bytes], *, undo: bool = False) -> Act:
 
 
 def entering_paper(digest: bytes) -> Act:
-    """`digest` is that of the document with the paper ballots."""
+    """`digest` is the `paper_digest` of the ballots, with their salt if they are sealed."""
     return b"paper-ballots", digest
 
 

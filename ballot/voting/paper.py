@@ -129,8 +129,9 @@ def voters_by_batch(data: bytes) -> list[list[str]]:
     return [batch.voters for batch in decode_paper(data).batches]
 
 
-def paper_digest(data: bytes) -> bytes:
-    return sha256(data).digest()
+def paper_digest(data: bytes, salt: bytes | None = None) -> bytes:
+    """Returns what an order signs and a confirmation names. A sealed document has a `salt`: figures can be guessed."""
+    return frame_hash("paper-commitment", salt, data) if salt else sha256(data).digest()
 
 
 def check_batch(definition: Definition, batch: PaperBatch) -> None:

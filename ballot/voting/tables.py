@@ -678,7 +678,10 @@ class Participation(TableRow, frozen=True):
 
 @table("paper_ballots")
 class PaperBallots(TableRow, frozen=True):
-    """The paper ballots that were entered last. They count if the election's `paper_final` is set."""
+    """The paper ballots that were entered last. They count if the election's `paper_final` is set.
+
+    If they were sealed, they have a `commitment`, and no `document` until they are confirmed.
+    """
 
     election: bytes
     document: bytes = b""
@@ -686,6 +689,7 @@ class PaperBallots(TableRow, frozen=True):
     entered_at: int = 0
     entered_us: int = 0
     confirmed_by: bytes = b""
+    commitment: bytes = b""
 
 
 @table("paper_slips", Scope.RULES)

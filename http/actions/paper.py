@@ -1,12 +1,13 @@
 """Ticks off who voted on paper or by hand, and records their ballots. The rule book decides whether they fit."""
 
+import secrets
 from collections.abc import Sequence
 
 from falcon.asgi import Request
 from msgspec.structs import replace
 
-from ...ledger.format.entry import decode_map
-from ...projections.roll import franchises
+from ...ledger.format.entry import SALT_BYTES, decode_map
+from ...projections.roll import franchises, paper
 from ...voting import commands as c
 from ...voting.definitions.definition import Definition, decode_definition
 from ...voting.franchise import Franchise
@@ -16,7 +17,8 @@ from ...voting.weight import in_units, joined
 from ..plumbing.idempotency import content_of
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
-from ..signin.permissions import counted_election
+from ..signin.permissions import counted_election, own_election
+from ..views.paper import needs_confirming
 from .hands import HandNotes, TellerCounts
 
 
@@ -48,7 +50,9 @@ async def enter_ballots(
     batches: Sequence[PaperBatch],
     version: int | None,
     order: bytes | None,
+    salt: bytes | None,
 ) -> None:
+    """Records the ballots, sealed if another organiser has to confirm them. `salt` is the one that `order` signs."""
     row = await services.ask(counted_election, election, user)
     eid = row.eid or b""
     if order is None and row.definition and await services.ask(franchises.are_merged, row.meeting or election):
@@ -57,10 +61,25 @@ async def enter_ballots(
         document = encode_paper(batches if order else sorted_batches(batches))
     except PaperError as error:
         raise Refused("BadPaperBallots", str(error)) from error
-    command = c.EnterPaperBallots(derive_id(req, user), election, user, eid, document, version, order)
+    if order is None:
+        salt = secrets.token_bytes(SALT_BYTES) if needs_confirming(row, user) else None
+    command = c.EnterPaperBallots(derive_id(req, user), election, user, eid, document, version, order, salt)
     await _record(services, command, "document", content_of(document))
     await HandNotes(services, election).clear()
     await TellerCounts(services, election).clear()
+
+
+async def confirm_ballots(
+    services: Services, req: Request, user: bytes, election: bytes, digest: bytes, order: bytes | None
+) -> None:
+    """Confirms the ballots with this digest, and publishes them if they are sealed."""
+    command = c.ConfirmPaperBallots(derive_id(req, user), election, user, digest, order)
+    async with services.reading() as connection:
+        row = await own_election(connection, election, user)
+        entered = await paper.entered(connection, election)
+        if entered and (sealed := await paper.sealed_ballots(connection, services.private, entered)):
+            command = replace(command, eid=row.eid or b"", document=sealed.document, salt=sealed.salt)
+    await services.record(command)
 
 
 def _in_merged_classes(definition: Definition, batches: Sequence[PaperBatch]) -> list[PaperBatch]:
@@ -76,5 +95,6 @@ async def _record(
     services: Services, command: c.TickPaperVoters | c.EnterPaperBallots, field: str, content: bytes
 ) -> None:
     """Records the command. Its `field` is compared too, because a key from an earlier release has no fingerprint."""
-    if decode_map((await services.record(command, content=content)).public).get(field) != getattr(command, field):
+    event = decode_map((await services.record(command, content=content)).public)
+    if field in event and event[field] != getattr(command, field):
         raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used for another request")

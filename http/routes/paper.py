@@ -7,22 +7,22 @@ from falcon.asgi import Request
 from msgspec import UNSET, Meta
 
 from ...ledger.format.base64url import b64, unb64
-from ...voting import commands as c
 from ...voting.orders import MOST_ORDERED
 from ...voting.paper import Answer, PaperBatch
 from ..actions.hands import Label, PileCount, TellerReport, note_hand, noted_hands, report_count, teller_reports
-from ..actions.paper import enter_ballots, tick_off
+from ..actions.paper import confirm_ballots, enter_ballots, tick_off
 from ..actions.phones import without_phone
 from ..plumbing.describe import ELECTION, MEETING, route
 from ..plumbing.order_parameter import OrderParameter, order_in
 from ..plumbing.parse import B64, Input, b64_pattern, doc, matching
-from ..services import Routes, derive_id
+from ..services import Routes
 from ..views.electors import VoterId
 from ..views.paper import PaperRoll, PaperView, paper_roll, paper_view
 
 _MEMBER = "A" * 22
 _COUNT = {"answers": [{"answer": [0], "ballots": 1}], "spoilt": 0}
 
+Bytes32 = Annotated[str, matching(b64_pattern(32), "32 bytes in base64url, without padding")]
 PaperVersion = Annotated[int, Meta(ge=0, lt=2**61)]
 Since = Annotated[
     PaperVersion,
@@ -42,10 +42,17 @@ class TickBody(Input, frozen=True):
 class PaperBallotsBody(Input, frozen=True):
     batches: Annotated[list[PaperBatch], doc("Together they name everybody who is ticked off.")]
     version: Annotated[PaperVersion | None, doc("That of `GET …/paper`, so that nothing newer is replaced.")] = None
+    salt: Annotated[
+        Bytes32 | None,
+        doc(
+            "With an `order`, if `needs_confirming`: 32 new random bytes. The order then signs "
+            "H(paper-commitment, salt, document) in place of the document's SHA-256."
+        ),
+    ] = None
 
 
 class PaperConfirmationBody(Input, frozen=True):
-    digest: Annotated[str, matching(b64_pattern(32), "32 bytes in base64url, without padding")]
+    digest: Bytes32
 
 
 class HandBody(Input, frozen=True):
@@ -118,9 +125,11 @@ class PaperVotes(Routes):
     ) -> PaperView:
         """Enter all paper ballots after the close, in place of any that were entered before.
 
-        Outside a meeting, send `POST …/count` first. Unless another organiser has to confirm them, the count begins.
+        Outside a meeting, send `POST …/count` first. If another organiser has to confirm them, they stay private until
+        then. Otherwise they are public at once, and the count begins.
         """
-        await enter_ballots(self._services, req, user, election, body.batches, body.version, order_in(order))
+        salt = unb64(body.salt) if body.salt else None
+        await enter_ballots(self._services, req, user, election, body.batches, body.version, order_in(order), salt)
         return await paper_view(self._services, user, election)
 
     @route(
@@ -133,9 +142,8 @@ class PaperVotes(Routes):
     async def confirm_paper_ballots(
         self, req: Request, user: bytes, election: bytes, body: PaperConfirmationBody, order: OrderParameter = UNSET
     ) -> PaperView:
-        """Confirm the paper ballots that another organiser entered. Then the count begins."""
-        digest = unb64(body.digest)
-        await self._record(c.ConfirmPaperBallots(derive_id(req, user), election, user, digest, order_in(order)))
+        """Confirm the paper ballots that another organiser entered. That publishes them, and the count begins."""
+        await confirm_ballots(self._services, req, user, election, unb64(body.digest), order_in(order))
         return await paper_view(self._services, user, election)
 
     @route(f"GET {ELECTION}/paper/roll", "organiser", "NoPaper", by_teller=True)

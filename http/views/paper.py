@@ -8,7 +8,7 @@ import msgspec
 from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.roll import paper
-from ...projections.roll.paper import EnteredRow, TickedRow
+from ...projections.roll.paper import TickedRow
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import to_time
 from ...voting.election.addresses import NOBODY
@@ -41,10 +41,11 @@ class PaperRoll(msgspec.Struct, frozen=True):
 
 
 class EnteredView(msgspec.Struct, frozen=True):
-    """The paper ballots that were entered last."""
+    """The paper ballots that were entered last. Until they are final, only the committee can read them."""
 
     batches: list[PaperBatch]
     digest: Annotated[B64, doc("What a confirmation names.")]
+    salt: Annotated[B64 | None, doc("While they are sealed, `digest` follows from the batches and this salt.")]
     by: Annotated[B64, doc("The id of the account that entered them.")]
     at: datetime | None
     current: Annotated[bool, doc("False if a tick has changed since. Then they must be entered again.")]
@@ -61,15 +62,24 @@ class PaperView(msgspec.Struct, frozen=True):
     ticked: Annotated[int, doc("How many are ticked off, including those whom `since` leaves out of `voters`.")]
 
 
-def _needs_confirming(row: queries.ElectionRow, entered_by: bytes) -> bool:
+def needs_confirming(row: queries.ElectionRow, entered_by: bytes) -> bool:
     return not row.meeting and bool({row.organiser, *ids_in(row.organisers or b"")} - {entered_by})
 
 
-def _entered_view(row: queries.ElectionRow, entered: EnteredRow, user: bytes) -> EnteredView:
-    is_second = row.seat_of(user) == "organiser" and (user != entered.entered_by or not _needs_confirming(row, user))
+async def _entered_view(
+    services: Services, connection: Connection, row: queries.ElectionRow, user: bytes
+) -> EnteredView | None:
+    if (entered := await paper.entered(connection, row.election)) is None:
+        return None
+    sealed = None if entered.document else await paper.sealed_ballots(connection, services.private, entered)
+    document = sealed.document if sealed else entered.document
+    if not document:
+        return None
+    is_second = row.seat_of(user) == "organiser" and (user != entered.entered_by or not needs_confirming(row, user))
     return EnteredView(
-        batches=decode_paper(entered.document).batches,
-        digest=B64(paper_digest(entered.document)),
+        batches=decode_paper(document).batches,
+        digest=B64(entered.commitment or paper_digest(document)),
+        salt=B64(sealed.salt) if sealed else None,
         by=B64(entered.entered_by),
         at=to_time(entered.entered_us),
         current=entered.is_current,
@@ -111,12 +121,12 @@ async def paper_view(services: Services, user: bytes, election: bytes, since: in
         row = await counted_election(connection, election, user)  # First, so that no tick is older than `version`.
         ticked = await paper.ticked(connection, election, row.eid or b"", since)
         voters = await _voter_views(services, connection, row, user, ticked)
-        entered = await paper.entered(connection, election)
+        entered = await _entered_view(services, connection, row, user)
     return PaperView(
         voters=voters,
-        entered=_entered_view(row, entered, user) if entered else None,
+        entered=entered,
         version=row.paper_changed_at,
         changeable=row.status is OPEN or row.count_waits_for is not None,
-        needs_confirming=_needs_confirming(row, user),
+        needs_confirming=needs_confirming(row, user),
         ticked=row.voted_offline,
     )

@@ -78,6 +78,7 @@ _ABOUT_VOTERS = " union all ".join(
         ("'VotersAdded', 'VotersKept'", "(select max(at) from roll where election = %(election)b)"),
         (ABOUT_A_MEMBER_SQL, "%(before)b"),
         ("'NominationTextStored'", "%(before)b"),
+        ("'PaperBallotsSealed'", "%(before)b"),
     )
 )
 
@@ -233,7 +234,7 @@ async def _redactable(connection: Connection, named: Collection[Part], erasure: 
 
 
 async def _about_voters(connection: Connection, election: bytes | None, before: int) -> set[Part]:
-    """The roll, and voters' instructions and nominations. The `REASONS` were redacted, and stay."""
+    """Finds the roll, instructions, nominations and sealed paper ballots. The `REASONS` were redacted, and stay."""
     values = {"election": election, "before": before}
     found: set[Part] = set(await select(connection, _ADDRESS_ENTRIES, values))
     for index, kind, public in await select(connection, _ABOUT_VOTERS, values):

@@ -34,7 +34,7 @@ from .mail_writing import MailSender
 
 log = logging.getLogger("ballot.mail")
 
-STEPS = ("ElectionClosed", "CountAllowed", "PaperBallotsEntered", "TallyPublished")
+STEPS = ("ElectionClosed", "CountAllowed", "PaperBallotsSealed", "TallyPublished")
 STOP_S = 2.0
 NEW_TERM = b""
 """Stands for the election in the step with which this node began to lead."""

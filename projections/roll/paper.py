@@ -1,11 +1,15 @@
 """Who is ticked off as having voted on paper or by hand, and the ballots that the committee entered for them."""
 
+from contextlib import suppress
 from dataclasses import dataclass
 
 from ...ledger.format.base64url import unb64
 from ...ledger.format.entry import parse
+from ...ledger.store.damage import PartLost
 from ...ledger.turns import in_turns
+from ...voting.election.paper import PaperBallotsSealed
 from ...voting.paper import Answer, EnteredPaper, decode_paper, voters_by_batch
+from ..db.private import PrivateReader
 from ..db.rows import Connection, column, fetch, first, select
 from .proxies import is_present
 
@@ -29,12 +33,12 @@ select voter, weight, coalesce(decimals, 0) as decimals, coalesce(roll.group, ''
 from roll where election = %b and weight is not null order by voter"""
 
 _ENTERED = """
-select document, entered_by, entered_us, confirmed_by, entered_at = paper_changed_at as is_current,
-       paper_final is true as is_final
+select coalesce(document, '') as document, commitment, entered_by, entered_at, entered_us, confirmed_by,
+       entered_at = paper_changed_at as is_current, paper_final is true as is_final
 from paper_ballots join elections using (election) where election = %b"""
 
 _ENTRIES = """
-select index from event_index where election = %b and kind = 'PaperBallotsEntered'
+select index from event_index where election = %b and kind in ('PaperBallotsEntered', 'PaperBallotsConfirmed')
   and not exists (select from skipped_entries where index = event_index.index)"""
 
 
@@ -50,10 +54,12 @@ class TickedRow:
 
 @dataclass(frozen=True, slots=True)
 class EnteredRow:
-    """`is_current`: no tick has changed since."""
+    """`document` is empty while the ballots are sealed. They are current if no tick has changed since their entry."""
 
     document: bytes
+    commitment: bytes | None
     entered_by: bytes
+    entered_at: int
     entered_us: int
     confirmed_by: bytes | None
     is_current: bool
@@ -102,14 +108,27 @@ async def entered(connection: Connection, election: bytes) -> EnteredRow | None:
     return await first(connection, EnteredRow, _ENTERED, (election,))
 
 
+async def sealed_ballots(
+    connection: Connection, private: PrivateReader, entry: EnteredRow
+) -> PaperBallotsSealed.Private | None:
+    """Reads the private part of sealed ballots, unless it is erased or lost. Lost ones are simply entered again."""
+    with suppress(PartLost):
+        return await private.read(connection, entry.entered_at, PaperBallotsSealed.Private)
+    return None
+
+
 async def reentries(connection: Connection, election: bytes) -> list[list[list[str]]]:
-    """Returns the voters of each batch in every entry of ballots, the oldest first, if there was more than one."""
+    """Returns the voters of each batch in every published document, the oldest first, if one may have been replaced.
+
+    Only a document from before format 11 can be both public and replaced.
+    """
     indexes = await column(connection, _ENTRIES, (election,))
     if len(indexes) < 2:
         return []
     query = "select header, public from ledger_entry where index = any(%b::bigint[]) order by index"
     rows = await select(connection, query, (indexes,))
-    return await in_turns(lambda row: voters_by_batch(parse(*row).fields["document"]), rows)
+    documents = await in_turns(lambda row: parse(*row).fields.get("document"), rows)
+    return await in_turns(voters_by_batch, list(filter(None, documents)))
 
 
 async def final_ballots(connection: Connection, election: bytes) -> EnteredPaper | None:

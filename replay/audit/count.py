@@ -12,7 +12,7 @@ from ...voting.counting.result_types import Result
 from ...voting.counting.withdrawal import Withdrawn
 from ...voting.definitions import document
 from ...voting.definitions.definition import Definition
-from ...voting.election.paper import PaperBallotsEntered
+from ...voting.election.paper import PaperBallotsConfirmed, PaperBallotsEntered
 from ...voting.paper import EnteredPaper, voters_by_batch
 from ...voting.scheme import is_named_vote
 from ...voting.seating.contest import Ballots
@@ -28,9 +28,9 @@ def count_attested(state: AuditState, event: e.CountAttested, entry: Entry) -> N
 
 
 @checks
-def paper_entered(state: AuditState, event: PaperBallotsEntered, entry: Entry) -> None:
+def paper_published(state: AuditState, event: PaperBallotsEntered | PaperBallotsConfirmed, entry: Entry) -> None:
     election = state.elections[event.election]
-    if not (election.row.meeting or is_named_vote(election.row.scheme)):
+    if event.document and not (election.row.meeting or is_named_vote(election.row.scheme)):
         election.paper_entries.append(voters_by_batch(event.document))
 
 

@@ -10,6 +10,8 @@ from signal import SIGCONT, SIGSTOP
 import psycopg
 import pytest
 
+from ballot.client.organiser import Organiser
+from ballot.ledger.format.base64url import unb64
 from ballot.local.cluster import ClusterNode
 from ballot.local.ports import free_port
 from ballot.node.serve import node_command, stop_all
@@ -17,6 +19,7 @@ from ballot.projections.jobs.mailing import BATCH
 from tests.chaos.machines import send, with_descendants
 from tests.support.api.hall import YES, called, hall_of, motion
 from tests.support.api.mail import mail_counts
+from tests.support.api.sealed_paper import papers, twelve_papers_are_in
 from tests.support.api.votes import outcome
 from tests.support.resending import final_answer
 from tests.support.town import FRUIT, PASSWORD, Town, sealed
@@ -78,6 +81,23 @@ async def test_a_leader_killed_between_commit_and_answer_leaves_the_retry_the_sa
         assert (unheard.json["index"], unheard.json["salt"]) == (reply.json()["index"], reply.json()["salt"])
     await asyncio.to_thread(town.cluster.wait_ready)
     assert await town.cast_count(election.id) == 1
+    assert await town.agrees()
+
+
+@pytest.mark.extended
+async def test_sealed_paper_ballots_are_confirmed_after_their_leader_has_died(town: Town) -> None:
+    election, deputy, voters = await twelve_papers_are_in(town)
+    entry = (await town.organiser.enter_paper_ballots(election, papers(voters[:12], 5, 7)))["entered"]
+    await town.caught_up(deputy)
+    node = town.cluster.nodes[await town.leader() - 1]
+    node.kill_ledger()
+    try:
+        state = await Organiser(deputy.api).confirm_paper_ballots(election, unb64(entry["digest"]))
+    finally:
+        node.start_ledger()
+    assert state["entered"]["final"] and state["entered"]["batches"] == entry["batches"]
+    await asyncio.to_thread(town.cluster.wait_ready)
+    await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
     assert await town.agrees()
 
 

@@ -21,7 +21,7 @@ from tests.world.held_mixnet import held_mixnet_log
 from tests.world.log import seal_drafts
 from tests.world.meeting import heads_log, meeting_log
 from tests.world.mixnet import mixnet_log, written_names_log
-from tests.world.paper import coded_paper_log, paper_log
+from tests.world.paper import coded_paper_log, paper_log, unsealed_paper_log
 from tests.world.proxies import proxy_log, proxy_meeting_log
 
 pytestmark = pytest.mark.slow
@@ -43,6 +43,7 @@ def test_it_passes_what_the_audit_passes(log: ElectionLog, tmp_path: Path) -> No
         "a meeting with a vote by heads": heads_log().records(),
         "a meeting with a proxy": proxy_meeting_log().records(),
         "an election with paper ballots": paper_log().records(),
+        "an election with paper ballots from before format 11": unsealed_paper_log().records(),
         "an election with paper ballots and codes": coded_paper_log().records(),
         "a mix-net election": mixnet_log().records(),
         "a mix-net election with written names": written_names_log().records(),

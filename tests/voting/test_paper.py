@@ -1,17 +1,19 @@
 """The rules for paper ballots. The forged logs are in tests/support/attacks/paper.py."""
 
 import pytest
+from msgspec.structs import replace
 
 from ballot.voting import commands as c
 from ballot.voting import tables as t
 from ballot.voting.definitions import document
 from ballot.voting.paper import encode_paper
+from ballot.voting.versions import version_needed
 from tests.support.auditing import audited, only
 from tests.support.exporting import as_bytes
 from tests.support.statements import checked
 from tests.world.election import ELECTION, ORGANISER
 from tests.world.life import Life, accepted, refused
-from tests.world.paper import VOTERS, PaperLife, WithPaper, batch, paper_log
+from tests.world.paper import VOTERS, PaperLife, WithPaper, batch, paper_log, unsealed_entry
 
 ADA, BO, CY = "voter 0", "voter 1", "voter 2"
 
@@ -80,6 +82,37 @@ def test_without_the_second_organiser_the_first_can_confirm(life):
     accepted(ledger, life.confirm(ballots, by="organiser"))
 
 
+def test_the_leader_checks_ballots_before_it_seals_them(life):
+    ledger = life.until("open", *life.appointing(), life.tick(ADA, BO))
+    refused(ledger, life.enter(life.ballots({ADA: [0]})), "NotClosed")
+    ledger.record_all([life.close()])
+    refused(ledger, life.enter(life.ballots({ADA: [0]})), "PaperDiffers")
+    refused(ledger, life.enter(life.ballots({ADA: [0], BO: [0, 1]})), "BadPaperBallots")
+
+
+def test_the_leader_never_records_ballots_unsealed_while_they_await_a_second_organiser(life):
+    ledger = life.until("open", *life.appointing(), life.tick(ADA), life.close())
+    unsalted = replace(life.enter(life.ballots({ADA: [0]})), salt=None)
+    refused(ledger, unsalted, "PaperChanged")
+    assert "salt" in refused(ledger, replace(unsalted, order=bytes(112)), "BadOrder")
+
+
+def test_a_final_entry_replaces_a_sealed_one(life):
+    typo, right = life.ballots({ADA: [0]}), life.ballots({ADA: [1]})
+    dismissal = c.Appoint(life.command("dismiss"), life.election, life.organiser, life.user("deputy"), None)
+    ledger = life.until("open", *life.appointing(), life.tick(ADA), life.close(), life.enter(typo), dismissal)
+    accepted(ledger, life.enter(right))
+    assert ledger.state.get(t.PaperBallots, life.election).document == right
+    refused(ledger, life.confirm(typo, by="organiser"), "TooLate")
+
+
+def test_only_sealed_ballots_wait_for_the_end_of_an_upgrade(life):
+    entry = life.enter(life.ballots({ADA: [0]}))
+    assert version_needed(entry) == 11
+    assert version_needed(replace(entry, salt=None)) < 11
+    assert version_needed(c.ConfirmPaperBallots(entry.command, life.election, life.organiser, bytes(32))) < 11
+
+
 def test_an_election_without_paper_takes_none():
     life = Life()
     tick = c.TickPaperVoters(life.command("tick"), life.election, life.organiser, life.eid, [life.listed(ADA)])
@@ -99,20 +132,25 @@ def test_the_count_has_the_paper_ballots_with_their_weights():
 class EnteredTwice(WithPaper):
     """The first entry also has the ballot of a member whose tick is then taken back."""
 
-    def _ordered(self, act, command):
-        if isinstance(command, c.EnterPaperBallots):
-            named = ELECTION, ORGANISER, self.eid
-            first = encode_paper([*self.batches, batch([self.mistaken], [[1], [0]])])
-            self.carry_out(c.TickPaperVoters(b"more" * 4, *named, [self.mistaken]))
-            self.carry_out(c.EnterPaperBallots(b"once" * 4, *named, first))
-            self.carry_out(c.TickPaperVoters(b"less" * 4, *named, [self.mistaken], undo=True))
-        self.carry_out(command)
+    def _enter_first(self, ballots):
+        self.carry_out(c.EnterPaperBallots(b"once" * 4, ELECTION, ORGANISER, self.eid, ballots, salt=b"1" * 32))
+
+    def _enter(self, ballots):
+        named = ELECTION, ORGANISER, self.eid
+        self.carry_out(c.TickPaperVoters(b"more" * 4, *named, [self.mistaken]))
+        self._enter_first(encode_paper([*self.batches, batch([self.mistaken], [[1], [0]])]))
+        self.carry_out(c.TickPaperVoters(b"less" * 4, *named, [self.mistaken], undo=True))
+        super()._enter(ballots)
 
 
-@pytest.mark.parametrize("is_entered_twice", [False, True])
-def test_both_audits_say_that_replaced_paper_ballots_may_give_a_vote_away(is_entered_twice):
-    log = EnteredTwice(VOTERS, attested=True) if is_entered_twice else paper_log()
-    export = as_bytes(log.records())
-    assert only(audited(export)).result.poll.exposed_by_reentry == is_entered_twice
+class FirstEnteredBeforeTheUpgrade(EnteredTwice):
+    def _enter_first(self, ballots):
+        self.add(unsealed_entry(self.eid, ballots))
+
+
+@pytest.mark.parametrize(("course", "is_exposed"), [(EnteredTwice, False), (FirstEnteredBeforeTheUpgrade, True)])
+def test_both_audits_say_whether_replaced_paper_ballots_may_give_a_vote_away(course, is_exposed):
+    export = as_bytes(course(VOTERS, attested=True).records())
+    assert only(audited(export)).result.poll.exposed_by_reentry == is_exposed
     keys = [statement["key"] for statement in checked(export)[ELECTION]["statements"]]
-    assert ("charts.paper.reentered" in keys) == is_entered_twice
+    assert ("charts.paper.reentered" in keys) == is_exposed

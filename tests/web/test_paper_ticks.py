@@ -1,13 +1,15 @@
 """Paper ballots in the console: the ticks of several organisers, and the answers that a paper offers."""
 
+import msgspec
 import pytest
 from playwright.async_api import expect
 
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
-from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
+from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount, encode_paper, paper_digest
 from tests.stories.people import look
+from tests.support.coded import Coded
 from tests.support.minutes import minutes_text
 from tests.support.waiting import PATIENCE_S
 
@@ -24,6 +26,15 @@ TWO_ORGANISERS = """async (id) => {
     shown.push(votes.state.voters.map((voter) => ids.indexOf(voter.id)).sort().join(""));
   }
   return shown;
+}"""
+SIGNED_ENTRY = """async ([id, seed, batches]) => {
+  const modules = ["ui/api.mjs", "manage/paper/votes.mjs", "lib/format/codes.mjs"].map(importAsPage);
+  const [{ api }, { PaperVotes }, { organiserKey }] = await Promise.all(modules);
+  const desk = { codes: { key: () => organiserKey(new Uint8Array(seed)) } };
+  const votes = new PaperVotes(desk, await api.get(`/api/elections/${id}`));
+  await votes.load();
+  await votes.enter(batches, votes.state.version);
+  return votes.state.entered;
 }"""
 
 
@@ -52,7 +63,7 @@ async def test_paper_offers_to_abstain_where_the_online_ballot_does(town, consol
         await page.keyboard.press("Escape")
 
 
-async def test_a_late_envelope_is_warned_of_and_the_result_says_so(town, console):
+async def test_a_late_envelope_gives_no_vote_away(town, console):
     question = Question("Mend the roof?", "motion", ["Yes", "No"], 1)
     addresses = [f"member{number}@late.example" for number in range(5)]
     election = await town.open_for([*addresses, "nora@late.example"], questions=[question], paper=True)
@@ -69,24 +80,34 @@ async def test_a_late_envelope_is_warned_of_and_the_result_says_so(town, console
         dialog = page.locator("dialog[open]")
         await page.click("#open-correct-ticks")
         await page.get_by_role("button", name="nora@late.example").click()
-        await expect(dialog).to_contain_text("This can reveal how a member voted")
-        await look(page, "paper-tick-again")
-        assert (await town.organiser.paper(election))["ticked"] == 5
-        await dialog.locator("button.main").click()
         await page.get_by_label("Yes", exact=True).fill("3")
         await page.get_by_label("No", exact=True).fill("3")
         await look(page, "paper-ticks")
         await page.click("main .actions button.main")
-        await expect(dialog).to_contain_text("This can reveal how a member voted")
+        await expect(dialog).to_contain_text("only the committee sees it")
         await look(page, "paper-enter-again")
         await dialog.locator("button.main").click()
         await expect(page.get_by_role("button", name="Correct them")).to_be_visible()
-        digest = (await town.organiser.paper(election))["entered"]["digest"]
         await town.caught_up(deputy)
-        await Organiser(deputy.api).confirm_paper_ballots(election, unb64(digest))
+        second = Organiser(deputy.api)
+        batches = msgspec.convert((await second.paper(election))["entered"]["batches"], list[PaperBatch])
+        await second.enter_paper_ballots(election, batches)  # Now it is Sue's turn to confirm.
+        await expect(page.locator("main")).to_contain_text("Confirming publishes them")
+        await look(page, "paper-check")
+        await page.click("main .actions button.main")
         await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
-        await sue.show(f"{b64(election)}/results")
-        await expect(page.locator("main")).to_contain_text("may show how those members voted")
-        await look(page, "paper-result")
     minutes = " ".join((await minutes_text(town.organiser, election)).split())
-    assert "may show how those members voted" in minutes and "The ballot was secret" not in minutes
+    assert "may show how those members voted" not in minutes and "The ballot was secret" in minutes
+
+
+async def test_the_console_signs_a_salted_commitment(town, console):
+    coded, deputy = await Coded.opened(town, paper=True), await town.account(password=True)
+    organiser = Organiser(town.organiser_account.api, coded.key)
+    await organiser.committee(coded.id).appoint(deputy.email, "organiser")
+    await organiser.tick_paper_voters(coded.id, coded.voters)
+    await organiser.close(coded.id)
+    await organiser.start_count(coded.id)
+    batch = PaperBatch(sorted(map(b64, coded.voters)), 1, "", [QuestionCount([AnswerCount([0], 3)], 0)])
+    async with console.at() as sue:
+        entry = await sue.page.evaluate(SIGNED_ENTRY, [b64(coded.id), list(coded.seed), msgspec.to_builtins([batch])])
+    assert unb64(entry["digest"]) == paper_digest(encode_paper([batch]), unb64(entry["salt"]))

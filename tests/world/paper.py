@@ -15,7 +15,10 @@ from ballot.voting.paper import AnswerCount, EnteredPaper, PaperBatch, QuestionC
 from tests.world.coded import LATE, CodedLog
 from tests.world.election import ELECTION, ORGANISER, ElectionLog, Voter
 from tests.world.life import Life
+from tests.world.log import Draft
 from tests.world.waiting import WaitingLog
+
+SALT = b"s" * 32
 
 
 def batch(voters: list[bytes], *choices: list[Any], weight: int = 1, group: str = "") -> PaperBatch:
@@ -48,10 +51,10 @@ class PaperLife(Life):
         return encode_paper([batch(list(map(self.listed, answers)), *([answer] for answer in answers.values()))])
 
     def enter(self, document: bytes, by: str = "organiser", version: int | None = None) -> c.EnterPaperBallots:
-        return c.EnterPaperBallots(*self._named(by), self.eid, document, version)
+        return c.EnterPaperBallots(*self._named(by), self.eid, document, version, salt=SALT)
 
     def confirm(self, document: bytes, by: str = "deputy") -> c.ConfirmPaperBallots:
-        return c.ConfirmPaperBallots(*self._named(by), paper_digest(document))
+        return c.ConfirmPaperBallots(*self._named(by), paper_digest(document, SALT), None, self.eid, document, SALT)
 
     def appointing(self) -> list[c.Command]:
         return [self.register("deputy"), c.Appoint(*self._named("organiser"), self.user("deputy"), "organiser")]
@@ -88,19 +91,41 @@ class WithPaper(ElectionLog):
     def _ordered(self, act: orders.Act, command: c.Command) -> None:
         self.carry_out(command)
 
-    def _publish(self) -> None:
-        named, document = (ELECTION, ORGANISER, self.eid), encode_paper(self.batches)
-        ticked = [voter.id for voter in self.voters[4:7]]
+    def _appoint(self) -> None:
         self.carry_out(c.RegisterUser(b"deputy's account", DEPUTY, b"d" * 32, "deputy@example.org", b"hash"))
         self.carry_out(c.Appoint(b"appoint a deputy", ELECTION, ORGANISER, DEPUTY, "organiser"))
+
+    def _publish(self) -> None:
+        named = ELECTION, ORGANISER, self.eid
+        ticked = [voter.id for voter in self.voters[4:7]]
+        self._appoint()
         wrong = [self.mistaken]
         self._ordered(orders.ticking(ticked + wrong), c.TickPaperVoters(b"tick" * 4, *named, ticked + wrong))
         self._ordered(orders.ticking(wrong, undo=True), c.TickPaperVoters(b"undo" * 4, *named, wrong, undo=True))
         super()._publish()
-        digest = paper_digest(document)
-        self._ordered(orders.entering_paper(digest), c.EnterPaperBallots(b"type" * 4, *named, document))
+        self._enter(encode_paper(self.batches))
+
+    def _enter(self, document: bytes) -> None:
+        digest = paper_digest(document, SALT)
+        entry = c.EnterPaperBallots(b"type" * 4, ELECTION, ORGANISER, self.eid, document, salt=SALT)
+        self._ordered(orders.entering_paper(digest), entry)
         self.paper = EnteredPaper(document, self.entries[-1].time_us)
-        self._ordered(orders.confirming_paper(digest), c.ConfirmPaperBallots(b"okay" * 4, ELECTION, DEPUTY, digest))
+        confirmation = c.ConfirmPaperBallots(b"okay" * 4, ELECTION, DEPUTY, digest, None, self.eid, document, SALT)
+        self._ordered(orders.confirming_paper(digest), confirmation)
+
+
+def unsealed_entry(eid: bytes, document: bytes) -> Draft:
+    """Returns ballots that await a second organiser, as they were recorded before format 11."""
+    fields = {"election": ELECTION, "eid": eid, "by": ORGANISER, "document": document, "final": False}
+    return Draft("PaperBallotsEntered", fields)
+
+
+class UnsealedPaperLog(WithPaper):
+    """The ballots were entered before format 11."""
+
+    def _enter(self, document: bytes) -> None:
+        self.paper = EnteredPaper(document, self.add(unsealed_entry(self.eid, document)).time_us)
+        self.carry_out(c.ConfirmPaperBallots(b"okay" * 4, ELECTION, DEPUTY, paper_digest(document)))
 
 
 class CodedPaperLog(WithPaper, CodedLog):
@@ -112,6 +137,18 @@ class CodedPaperLog(WithPaper, CodedLog):
 
     def _ordered(self, act: orders.Act, command: c.Command) -> None:
         self._act(act, command)
+
+
+class OneOrganiserLog(CodedPaperLog):
+    """The only organiser's entry is final at once."""
+
+    def _appoint(self) -> None:
+        pass
+
+    def _enter(self, document: bytes) -> None:
+        entry = c.EnterPaperBallots(b"type" * 4, ELECTION, ORGANISER, self.eid, document)
+        self._ordered(orders.entering_paper(paper_digest(document)), entry)
+        self.paper = EnteredPaper(document, self.entries[-1].time_us)
 
 
 class WaitingPaperLog(WithPaper, WaitingLog):
@@ -126,6 +163,16 @@ def waiting_paper_log() -> WaitingPaperLog:
 @cache
 def paper_log() -> WithPaper:
     return WithPaper(VOTERS, attested=True)
+
+
+@cache
+def unsealed_paper_log() -> UnsealedPaperLog:
+    return UnsealedPaperLog(VOTERS, attested=True)
+
+
+@cache
+def one_organiser_log() -> OneOrganiserLog:
+    return OneOrganiserLog("code")
 
 
 @cache

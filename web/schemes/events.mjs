@@ -83,8 +83,9 @@ export const KINDS = {
   ElectionOpened: { order: optional(bytes(112)), election: id, eid: hash, definition: blob, draft: optional(blob), draft_salt: optional(blob) },
   ElectionStarted: { election: id, eid: hash },
   RollFrozen: { election: id, leaves: list(blob), root: hash, size: count, peaks: optional(blob) },
-  PaperBallotsConfirmed: { order: optional(bytes(112)), election: id, eid: hash, by: id, digest: hash },
+  PaperBallotsConfirmed: { order: optional(bytes(112)), election: id, eid: hash, by: id, digest: hash, document: optional(blob), salt: optional(hash) },
   PaperBallotsEntered: { order: optional(bytes(112)), election: id, eid: hash, by: id, document: blob, final: truth },
+  PaperBallotsSealed: { order: optional(bytes(112)), election: id, eid: hash, by: id, commitment: hash },
   PaperSlipsIssued: { election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
   PaperVotersTicked: { order: optional(bytes(112)), election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
   PaperVotersUnticked: { order: optional(bytes(112)), election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
@@ -212,6 +213,7 @@ export const LIFE_CYCLE = {
   RollFrozen: when(["draft"], "ballots", "ChangedAfterFreeze"),
   PaperBallotsConfirmed: when(["closed", "published"], "ballots", "PaperTooLate"),
   PaperBallotsEntered: when(["closed", "published"], "ballots", "PaperTooLate"),
+  PaperBallotsSealed: when(["closed", "published"], "ballots", "PaperTooLate"),
   PaperSlipsIssued: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
   PaperVotersTicked: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
   PaperVotersUnticked: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
@@ -339,7 +341,7 @@ export const MEANINGS = new Map([["ElectionCancelled", "ElectionConcluded"], ["R
 /** The kinds and meanings in each group that readers can choose. */
 export const GROUPS = {
   preparation: ["AttachmentStored", "BallotFilled", "CeremonyStarted", "CodeFileLost", "CodesGiven", "CommitteeChanged", "ContestsDirected", "DealDisputed", "ElectionAmended", "ElectionDrafted", "ElectionHandedOver", "ElectionPassedOn", "HolderAgreed", "HolderInstructed", "HolderNamed", "HolderReleased", "KeyConfirmed", "KeyDealt", "MixKeyDropped", "MixTrusteeEnrolled", "NominationChanged", "NominationTextStored", "NominationsCalled", "ProxyDirected", "ProxyGiven", "ProxyTakenBack", "RemovalExplained", "TrusteeEnrolled", "TrusteeInvited", "TrusteeKeyDropped", "TrusteeWithdrawn", "VoterChanged", "VotersAdded"],
-  voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CastAnnounced", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionPaused", "ElectionReissued", "ElectionResumed", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded"],
+  voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CastAnnounced", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionPaused", "ElectionReissued", "ElectionResumed", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperBallotsSealed", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded"],
   result: ["BallotsPublished", "BoardAttested", "BoardRejected", "CountAbandoned", "CountAllowed", "CountAttested", "ElectionConcluded", "ElectionGivenUp", "MixCancelled", "MixKeyLost", "MixPartSent", "MixStarted", "MixStepAttested", "NamedBallotsPublished", "NomineeRulingMade", "RemarksWritten", "RulingMade", "RulingTakenBack", "TallyAttested", "TallyPublished", "TallySeeds", "TieConceded", "TrusteeKeyLost", "TrusteeKeyReleased", "UnopposedRulingMade", "UnopposedRulingTakenBack", "VoteAnnulled", "WithdrawalsAnnulled"],
   meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "ProjectorLinkRevoked", "RollCalled", "SittingCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],
   mail: ["MailBounced", "MailClaimed", "MailOrdered", "MailReported", "NominationMailUpdated", "RemindersPlanned"],

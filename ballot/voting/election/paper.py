@@ -1,15 +1,16 @@
 """Votes on paper, or by hand in a meeting. The committee ticks off who voted, and enters the ballots after the close.
 
 The count waits meanwhile, so that nobody who enters them knows the online result. A second organiser confirms them, if
-the election has one. In a meeting everybody has seen the hands or the ballot box, and the entry of the chair or of a
-teller is enough.
+the election has one. Until then they are sealed: if the log showed them before and after a late envelope, the
+difference would be one member's vote. In a meeting everybody has seen the hands or the ballot box, and the entry of the
+chair or of a teller is enough.
 """
 
 from contextlib import suppress
 from functools import lru_cache
-from typing import Annotated
+from typing import Annotated, Any
 
-from msgspec import UNSET, Meta
+from msgspec import UNSET, Meta, UnsetType
 from msgspec.structs import replace
 
 from ...ledger.decision import Known
@@ -21,7 +22,8 @@ from ..life_cycle import OPEN, UNCOUNTED, Status, When, before_close_or
 from ..orders import MOST_ORDERED
 from ..paper import MAX_PAPER_VOTERS, PaperBatch, PaperError, check_batch, decode_paper, paper_digest, takes_paper
 from ..scheme import is_named_vote
-from ..state import Place, View, put
+from ..state import Place, Put, View, put
+from ..versions import Since
 from ..weight import joined
 from .book import (
     Changes,
@@ -32,12 +34,13 @@ from .book import (
     decision,
     definition_of,
     election_of,
+    enforce,
     happens,
     organised_by,
     rule,
 )
 from .count_gate import count_waits_for
-from .messages import Cause, Command, Event, Hash, Id, Number, OrderBytes, OrderedEvent
+from .messages import Cause, Command, Event, Hash, Id, Number, OrderBytes, OrderedEvent, PrivatePart
 from .participation import has_voted, has_voted_offline, offline_votes_undone, voted_offline
 from .roll import franchise_of, weight_of
 from .topic import Topic
@@ -91,7 +94,10 @@ class PaperVotersUnticked(PaperEvent, frozen=True, kw_only=True):
 
 @TOPIC.event(Cause.ORGANISER, ENTERING, correction=None, since=4)
 class PaperBallotsEntered(PaperEvent, frozen=True, kw_only=True):
-    """The `document` (see `voting/paper.py`) replaces any earlier one. If it is `final`, nobody has to confirm it."""
+    """The `document` (see `voting/paper.py`) replaces any earlier one.
+
+    It is `final`, so nobody has to confirm it. Only entries from before format 11 may not be.
+    """
 
     document: bytes
     final: bool
@@ -100,11 +106,27 @@ class PaperBallotsEntered(PaperEvent, frozen=True, kw_only=True):
         return orders.entering_paper(paper_digest(self.document))
 
 
+@TOPIC.event(Cause.ORGANISER, ENTERING, correction=None, since=11)
+class PaperBallotsSealed(PaperEvent, frozen=True, kw_only=True):
+    """A document that awaits a second organiser replaces any earlier one. Only its salted digest is public."""
+
+    commitment: Hash
+
+    class Private(PrivatePart, frozen=True):
+        document: bytes
+        salt: bytes
+
+    def act(self, view: View) -> orders.Act:
+        return orders.entering_paper(self.commitment)
+
+
 @TOPIC.event(Cause.ORGANISER, ENTERING, correction=None, since=4)
 class PaperBallotsConfirmed(PaperEvent, frozen=True, kw_only=True):
-    """`digest` is the SHA-256 of the document."""
+    """The document with this `digest` counts. If it was sealed, `document` and `salt` publish it."""
 
     digest: Hash
+    document: Annotated[bytes | UnsetType, Since(11)] = UNSET
+    salt: Annotated[Hash | UnsetType, Since(11)] = UNSET
 
     def act(self, view: View) -> orders.Act:
         return orders.confirming_paper(self.digest)
@@ -120,7 +142,8 @@ class PaperSlipsIssued(Event, frozen=True, kw_only=True):
     voters: Voters
 
 
-AnyPaperEvent = PaperVotersTicked | PaperVotersUnticked | PaperSlipsIssued | PaperBallotsEntered | PaperBallotsConfirmed
+BallotsEvent = PaperBallotsEntered | PaperBallotsSealed
+AnyPaperEvent = PaperVotersTicked | PaperVotersUnticked | PaperSlipsIssued | BallotsEvent | PaperBallotsConfirmed
 
 
 def _is_teller(election: t.Election, user: bytes) -> bool:
@@ -232,11 +255,14 @@ def slips_issued(event: PaperSlipsIssued, entry: Entry) -> Changes:
         yield put(t.PaperSlip, event.eid, voter, issued_at=entry.index)
 
 
-# -- entering the ballots
+# -- entering and confirming the ballots
 
 
 class EnterPaperBallots(Command, frozen=True):
-    """`version`: the election's `paper_changed_at` as the organiser has read it."""
+    """`version` is the election's `paper_changed_at` as the organiser has read it.
+
+    `salt` seals the document, and is needed if a second organiser has to confirm it.
+    """
 
     command: bytes
     election: bytes
@@ -245,6 +271,20 @@ class EnterPaperBallots(Command, frozen=True):
     document: bytes
     version: Number | None = None
     order: OrderBytes | None = None
+    salt: Annotated[Hash | None, Since(11)] = None
+
+
+class ConfirmPaperBallots(Command, frozen=True):
+    """Sealed ballots also need the last three fields, to be checked and published."""
+
+    command: bytes
+    election: bytes
+    organiser: bytes
+    digest: Hash
+    order: OrderBytes | None = None
+    eid: Annotated[bytes, Since(11)] = b""
+    document: Annotated[bytes | None, Since(11)] = None
+    salt: Annotated[Hash | None, Since(11)] = None
 
 
 @lru_cache(maxsize=2)
@@ -253,9 +293,12 @@ def _read(document: bytes) -> list[tuple[PaperBatch, list[bytes]]]:
     return [(batch, batch.voter_ids()) for batch in decode_paper(document).batches]
 
 
-def _batch_rows(said: EnterPaperBallots | PaperBallotsEntered) -> list[Place]:
+def _batch_rows(
+    message: EnterPaperBallots | ConfirmPaperBallots | PaperBallotsEntered | PaperBallotsConfirmed,
+) -> list[Place]:
     with suppress(PaperError):
-        return _rows_of(said.election, said.eid, [voter for _, ids in _read(said.document) for voter in ids])
+        voters = [voter for _, ids in _read(message.document or b"") for voter in ids]
+        return _rows_of(message.election, message.eid, voters)
     return []
 
 
@@ -268,81 +311,58 @@ def enter_ballots(view: View, cmd: EnterPaperBallots, now_us: int) -> Decided:
     election = _counted_by(view, cmd.election, cmd.organiser)
     if cmd.version not in (None, election.paper_changed_at):
         raise Denied("PaperChanged", "somebody changed the ticks or entered ballots meanwhile: look at them again")
-    return happens(
-        PaperBallotsEntered(
-            command=cmd.command,
-            election=cmd.election,
-            eid=cmd.eid,
-            by=cmd.organiser,
-            document=cmd.document,
-            final=not needs_confirming(election, cmd.organiser),
-            order=cmd.order or UNSET,
-        )
-    )
+    fields: dict[str, Any] = {"command": cmd.command, "election": cmd.election, "eid": cmd.eid, "by": cmd.organiser}
+    if not needs_confirming(election, cmd.organiser):
+        return happens(PaperBallotsEntered(**fields, document=cmd.document, final=True, order=cmd.order or UNSET))
+    if cmd.salt is None and cmd.order:
+        raise Denied("BadOrder", "another organiser has to confirm these ballots, so sign them with a `salt`")
+    if cmd.salt is None:
+        raise Denied("PaperChanged", "another organiser now has to confirm these ballots: enter them again")
+    sealing = PaperBallotsSealed(**fields, commitment=paper_digest(cmd.document, cmd.salt), order=cmd.order or UNSET)
+    enforce(view, sealing, now_us)  # If it is too early for any ballots, the refusal must say that.
+    _require_ballots_of_those_ticked_off(view, election, cmd.document)
+    return happens(sealing, PaperBallotsSealed.Private(cmd.document, cmd.salt))
 
 
 @rule()
-def paper_ballots_wait_with_the_count(view: View, event: PaperBallotsEntered, now_us: int) -> None:
-    """They are public once they are entered, and may be most of the result."""
+def paper_ballots_wait_with_the_count(view: View, event: BallotsEvent, now_us: int) -> None:
+    """They are public once they are final, and may be most of the result."""
     if election_of(view, event.election).count_held:
-        detail = "paper ballots are public once they are entered: wait for the count, or start it first"
+        detail = "paper ballots are public once they are final: wait for the count, or start it first"
         raise Violation("CountedTooEarly", detail, refusal="CountWaits")
 
 
-@rule(_batch_rows)
-def the_ballots_are_those_of_the_members_ticked_off(view: View, event: PaperBallotsEntered, now_us: int) -> None:
-    election = election_of(view, event.election)
+def _require_ballots_of_those_ticked_off(view: View, election: t.Election, document: bytes) -> None:
     definition = definition_of(election.definition)
     try:
-        batches = _read(event.document)
+        batches = _read(document)
         for batch, _ in batches:
             check_batch(definition, batch)
     except PaperError as error:
         raise Violation("MalformedPaper", str(error), refusal="BadPaperBallots") from error
     voters = [voter for _, ids in batches for voter in ids]
-    are_ticked = all(has_voted_offline(view, event.eid, voter) for voter in voters)
+    are_ticked = all(has_voted_offline(view, election.eid, voter) for voter in voters)
     if not are_ticked or not len(voters) == len(set(voters)) == election.voted_offline:
         detail = f"these are not the ballots of the {election.voted_offline} members who are ticked off"
         raise Violation("PaperDiffers", detail, refusal="PaperDiffers")
     for batch, ids in batches:
         stated = Franchise(joined(batch.weight, definition.decimals or 0), batch.group)
-        if any(franchise_of(view.get(t.Voter, event.election, voter)) != stated for voter in ids):
+        if any(franchise_of(view.get(t.Voter, election.election, voter)) != stated for voter in ids):
             raise Violation("PaperDiffers", "a member has another weight or group", refusal="PaperDiffers")
 
 
-@rule()
-def a_second_organiser_has_a_say(view: View, event: PaperBallotsEntered, now_us: int) -> None:
-    if event.final and needs_confirming(election_of(view, event.election), event.by):
-        raise Violation("PaperNotConfirmed", "a second organiser has to confirm the paper ballots")
+def _entered_rows(message: ConfirmPaperBallots | PaperBallotsConfirmed) -> list[Place]:
+    return [t.PaperBallots.place(message.election)]
 
 
-@change
-def ballots_entered(event: PaperBallotsEntered, entry: Entry) -> Changes:
-    entered = put(t.PaperBallots, event.election, entered_by=event.by, entered_at=entry.index, entered_us=entry.time_us)
-    yield entered | put(t.PaperBallots, event.election, document=event.document, confirmed_by=b"")
-    changed = put(t.Election, event.election, paper_changed_at=entry.index, paper_final=event.final)
-    yield changed | put(t.Election, event.election, waited_until_us=entry.time_us)
+def _digest_of(entered: t.PaperBallots) -> bytes:
+    return entered.commitment or paper_digest(entered.document)
 
 
-# -- confirming them
-
-
-class ConfirmPaperBallots(Command, frozen=True):
-    command: bytes
-    election: bytes
-    organiser: bytes
-    digest: Hash
-    order: OrderBytes | None = None
-
-
-def _entered_rows(said: ConfirmPaperBallots | PaperBallotsConfirmed) -> list[Place]:
-    return [t.PaperBallots.place(said.election)]
-
-
-@decision(_entered_rows)
+@decision(_entered_rows, _batch_rows)
 def confirm_ballots(view: View, cmd: ConfirmPaperBallots, now_us: int) -> Decided:
     election, entered = organised_by(view, cmd.election, cmd.organiser), view.get(t.PaperBallots, cmd.election)
-    if election.paper_final and entered and paper_digest(entered.document) == cmd.digest:
+    if election.paper_final and entered and _digest_of(entered) == cmd.digest:
         return Known(entered.at)
     return happens(
         PaperBallotsConfirmed(
@@ -351,6 +371,8 @@ def confirm_ballots(view: View, cmd: ConfirmPaperBallots, now_us: int) -> Decide
             eid=election.eid,
             by=cmd.organiser,
             digest=cmd.digest,
+            document=cmd.document or UNSET,
+            salt=cmd.salt or UNSET,
             order=cmd.order or UNSET,
         )
     )
@@ -361,15 +383,48 @@ def another_organiser_confirms_the_newest_entry(view: View, event: PaperBallotsC
     """Whoever entered the ballots can confirm them once no other organiser is left."""
     election, entered = election_of(view, event.election), view.get(t.PaperBallots, event.election)
     is_newest = entered and entered.entered_at == election.paper_changed_at and not election.paper_final
-    if not (entered and is_newest and paper_digest(entered.document) == event.digest):
+    if not (entered and is_newest and _digest_of(entered) == event.digest):
         detail = "these are not the paper ballots that wait to be confirmed: look at them again"
         raise Violation("PaperNotConfirmed", detail, refusal="PaperChanged")
     if event.by == entered.entered_by and needs_confirming(election, event.by):
         detail = "another organiser has to confirm the paper ballots that you entered"
         raise Violation("PaperNotConfirmed", detail, refusal="SecondOrganiserNeeded")
+    document = entered.document if event.document is UNSET else event.document
+    if not document or paper_digest(document, event.salt or None) != event.digest:
+        detail = "these are not the paper ballots that were sealed: enter them again"
+        raise Violation("PaperNotConfirmed", detail, refusal="PaperChanged")
+
+
+@rule(_batch_rows)
+def the_ballots_are_those_of_the_members_ticked_off(
+    view: View, event: PaperBallotsEntered | PaperBallotsConfirmed, now_us: int
+) -> None:
+    if event.document is not UNSET:
+        _require_ballots_of_those_ticked_off(view, election_of(view, event.election), event.document)
+
+
+@rule()
+def a_second_organiser_has_a_say(view: View, event: PaperBallotsEntered, now_us: int) -> None:
+    if event.final and needs_confirming(election_of(view, event.election), event.by):
+        raise Violation("PaperNotConfirmed", "a second organiser has to confirm the paper ballots")
+
+
+@change
+def ballots_entered(event: BallotsEvent, entry: Entry) -> Changes:
+    if isinstance(event, PaperBallotsSealed):
+        content, is_final = {"document": None, "commitment": event.commitment}, False
+    else:
+        content, is_final = {"document": event.document, "commitment": None}, event.final
+    entered = put(t.PaperBallots, event.election, entered_by=event.by, entered_at=entry.index, entered_us=entry.time_us)
+    yield entered | Put(t.PaperBallots.table, (event.election,), content | {"confirmed_by": b""})
+    changed = put(t.Election, event.election, paper_changed_at=entry.index, paper_final=is_final)
+    yield changed | put(t.Election, event.election, waited_until_us=entry.time_us)
 
 
 @change
 def ballots_confirmed(event: PaperBallotsConfirmed, entry: Entry) -> Changes:
-    yield put(t.PaperBallots, event.election, confirmed_by=event.by)
+    confirmed = put(t.PaperBallots, event.election, confirmed_by=event.by)
+    if event.document:
+        confirmed |= put(t.PaperBallots, event.election, document=event.document)
+    yield confirmed
     yield put(t.Election, event.election, paper_final=True, waited_until_us=entry.time_us)

@@ -3,6 +3,7 @@
 import pytest
 
 from ballot.client.organiser import Organiser
+from ballot.client.wallet_folder import Wallet
 from ballot.ledger.format.base64url import unb64
 from ballot.lists.members import RollMember
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
@@ -39,6 +40,23 @@ async def test_members_are_ticked_off_and_their_ballots_are_counted(club: Club):
     [outcome] = (await club.run("organiser", "results", club.id))["outcome"]
     assert (outcome["verdict"], outcome["quorum"]["reached"]) == ("carried", 2)
     assert outcome["paper"] == {"ballots": 2, "votes": 2, "spoilt": 1, "could_change": True}
+
+
+async def test_signed_ballots_are_sealed_until_a_second_organiser_confirms_them(club: Club):
+    await club.drafts("sealed", paper=True, questions=[MOTION])
+    election, deputy = unb64(club.id), await club.town.account(password=True)
+    await club.organiser.committee(election).appoint(deputy.email, "organiser")
+    await club.run(*club.act("codes make", "members.csv", "--way", "code"))
+    await club.run(*club.act("open", "--yes"))
+    await club.run(*club.act("paper voted", "007", "9"))
+    await club.run(*club.act("close", "--yes"))
+    (club.folder / "ballots.csv").write_text("count,answer\n2,Yes\n")
+    assert await club.run(*club.act("paper ballots", "ballots.csv", "--yes")) == {"on_paper": 2, "final": False}
+
+    Wallet(club.folder / "organiser").keep(email=deputy.email, login=deputy.kept)
+    assert await club.run(*club.act("paper confirm", "--yes")) == {"on_paper": 2, "final": True}
+    assert "2  Yes" in club.told
+    await club.organiser.wait_for(election, ["tallied"], PATIENCE_S)
 
 
 async def test_the_committee_says_that_no_paper_came_in(club: Club):
@@ -80,8 +98,8 @@ async def test_who_did_what_names_the_organiser_of_each_withdrawal_and_paper_ste
         ("PaperVotersTicked", False),
         ("ElectionClosed", False),
         ("CountAllowed", False),
-        ("PaperBallotsEntered", False),
-        ("PaperBallotsEntered", True),
+        ("PaperBallotsSealed", False),
+        ("PaperBallotsSealed", True),
         ("PaperBallotsConfirmed", False),
     ]
 

@@ -47,8 +47,17 @@ async def check_concession(organiser, election):
     assert results["next_round"] == []
 
 
+async def enter_with_second_organiser(town, election, batches):
+    deputy = await town.account(password=True)
+    await town.organiser.committee(election).appoint(deputy.email, "organiser")
+    entry = (await town.organiser.enter_paper_ballots(election, batches))["entered"]
+    await town.caught_up(deputy)
+    await Organiser(deputy.api).confirm_paper_ballots(election, unb64(entry["digest"]))
+
+
+@pytest.mark.parametrize("is_sealed", [False, pytest.param(True, marks=pytest.mark.extended)])
 @pytest.mark.parametrize("scheme", ["blind", "open", "mixnet"])
-async def test_weighted_votes_in_person_by_proxy_and_on_paper(town, scheme):
+async def test_weighted_votes_in_person_by_proxy_and_on_paper(town, scheme, is_sealed):
     organiser = town.organiser
     holder = await town.voter()
     election = await organiser.draft("Offices", [], contests=CONTESTS, scheme=scheme, proxies=1, paper=True)
@@ -70,7 +79,11 @@ async def test_weighted_votes_in_person_by_proxy_and_on_paper(town, scheme):
     await organiser.tick_paper_voters(election, in_hall)
     await organiser.close(election)
     await organiser.start_count(election)
-    await organiser.enter_paper_ballots(election, [on_paper(in_hall, WEIGHTS[2], BALLOTS[2:])])
+    batches = [on_paper(in_hall, WEIGHTS[2], BALLOTS[2:])]
+    if is_sealed:
+        await enter_with_second_organiser(town, election, batches)
+    else:
+        await organiser.enter_paper_ballots(election, batches)
     if trustees:
         await count_mixnet(town, election, trustees)
     await check_concession(organiser, election)

@@ -69,7 +69,7 @@ WAITING_ATTACKS = {
         "CountedTooEarly", skipping_to("TallyPublished"), "TallyPublished"
     ),
     "paper ballots are entered while the count waits": forged(
-        "CountedTooEarly", without(ALLOWED), "PaperBallotsEntered", waiting_paper_log
+        "CountedTooEarly", without(ALLOWED), "PaperBallotsSealed", waiting_paper_log
     ),
     "the servers end a wait for the organiser": forged("CountedTooEarly", edit(ALLOWED, by=b""), ALLOWED),
     "the servers end a wait before its time": forged("CountedTooEarly", edit(ALLOWED, by=b""), ALLOWED, timed_log),
@@ -87,7 +87,7 @@ WAITING_ATTACKS = {
     ),
     "an election is given up before its paper ballots are entered": forged(
         "GivenUpTooEarly",
-        lambda log: late(given_up(log.drafts[: log.find("PaperBallotsEntered")]), 2 * PATIENCE_US),
+        lambda log: late(given_up(log.drafts[: log.find("PaperBallotsSealed")]), 2 * PATIENCE_US),
         log=paper_log,
     ),
     "an election is given up right after a long wait": forged("GivenUpTooEarly", given_up_right_after_a_long_wait),

@@ -36,6 +36,7 @@ EXAMPLES: dict[str, list[bytes]] = {
     "kdf-shamir": [],
     "lot": [H32, u32(0), u32(4)],
     "opening": [ID, H32],
+    "paper-commitment": [H32, b'{"batches":[]}'],
     "paper-lot": [H32, u64(1_800_000_000_000_000)],
     "instructions": [H32, b"Item 3: No"],
     "directions": [H32, b"Vote for Ada.", ID + H32 + b"no"],

@@ -295,9 +295,12 @@ export class History {
 export class Paper {
   /** @type {Set<string>} Who is ticked off. They are among those who have `voted`. */
   voters = new Set();
-  /** @type {{document: Uint8Array, by: Uint8Array, timeUs: bigint} | null} The ballots, unless ticks changed since. */
+  /**
+   * The ballots, unless ticks changed since. Their `document` is empty while they are sealed.
+   * @type {{document: Uint8Array, digest: Uint8Array, by: Uint8Array, timeUs: bigint} | null}
+   */
   entered = null;
-  /** @type {string[][][]} The voters of each batch, in each entry of ballots. */
+  /** @type {string[][][]} The voters of each batch, in each document that was published. */
   entries = [];
   /** Whether they need no confirming any more. */
   isFinal = false;

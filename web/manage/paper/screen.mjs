@@ -1,7 +1,7 @@
 // @ts-check
 // Paper beside online: the ballot paper to print, the members to tick off, and after the close their ballots.
 
-import { isExposedByReentry, smallSets } from "../../lib/anonymity.mjs";
+import { smallSets } from "../../lib/anonymity.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { linkButton, moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -100,20 +100,9 @@ export class Screen extends Component {
     const { desk, votes } = this;
     if (desk.isObserver || (status === "began" && !isTicked)) return nothing;
     const label = t(isTicked ? "paper.untick" : "paper.tick");
-    const onYes = () => desk.try(() => votes.tick([id], isTicked).finally(() => this.roll.load()));
-    const text = html`<p>${t("paper.again.text")}</p><p>${t("paper.again.advice")}</p>`;
-    const warn = () => confirmStep(desk, { title: t("paper.again"), text, yes: label, no: t("cancel"), onYes });
-    const isFirstChange = votes.state.entered?.current && !votes.isNamed;
-    return linkButton(label, isFirstChange ? warn : onYes, { name: `${label}: ${name}` });
+    const onClick = () => desk.try(() => votes.tick([id], isTicked).finally(() => this.roll.load()));
+    return linkButton(label, onClick, { name: `${label}: ${name}` });
   };
-
-  /** Warns if these ballots, beside those that they replace, would give votes away. @param {{voters: string[]}[]} batches */
-  #reentry(batches) {
-    const { isNamed, state } = this.votes;
-    const entries = [state.entered?.batches ?? [], batches].map((entry) => entry.map(({ voters }) => voters));
-    if (isNamed || !isExposedByReentry(entries)) return nothing;
-    return notice({ kind: "warn", title: t("paper.again"), text: t("paper.again.text") });
-  }
 
   #secrecy() {
     const piles = this.votes.isNamed ? [] : pilesOf(this.votes.voters, () => false);
@@ -152,19 +141,20 @@ export class Screen extends Component {
         await desk.reload();
       });
     const then = t(votes.state.needs_confirming ? "paper.review.second" : "paper.review.final");
-    const text = html`${this.#reentry(batches)} ${summary(votes, batches)} ${this.#secrecy()} <p>${then}</p>`;
+    const text = html`${summary(votes, batches)} ${this.#secrecy()} <p>${then}</p>`;
     return confirmStep(desk, { title: t("paper.review.title"), text, yes: t("paper.enter"), onYes });
   }
 
   /** @param {Schemas["EnteredView"]} entered */
-  #entered({ batches, final, may_confirm: mayConfirm }) {
+  #entered(entered) {
     const { desk, votes } = this;
+    const { batches, final, may_confirm: mayConfirm } = entered;
     const correct = () => {
       this.form.fill(batches);
       this.#isCorrecting = true;
       desk.page.turn();
     };
-    const onClick = () => desk.try(() => votes.confirm(batches).then(() => desk.reload()));
+    const onClick = () => desk.try(() => votes.confirm(entered).then(() => desk.reload()));
     const state = final ? "final" : mayConfirm ? "check" : "waiting";
     return html`${notice({ kind: final ? "good" : "warn", title: t(`paper.${state}`), text: t(`paper.${state}.text`) })}
       ${summary(votes, batches)}

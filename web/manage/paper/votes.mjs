@@ -105,9 +105,10 @@ export class PaperVotes {
   /** @param {import("../../lib/format/paper.mjs").Batch[]} batches @param {number} version The one that they were typed for. */
   enter(batches, version) {
     const sorted = [...batches].sort((first, second) => (first.voters[0] < second.voters[0] ? -1 : 1));
-    return this.#send("ballots", { batches: sorted, version });
+    const salt = this.state.needs_confirming ? base64url(crypto.getRandomValues(new Uint8Array(32))) : undefined;
+    return this.#send("ballots", { batches: sorted, version, salt });
   }
 
-  /** What is signed is made from what was shown. @param {import("../../lib/format/paper.mjs").Batch[]} batches */
-  confirm = (batches) => this.#send("confirm", { digest: base64url(paperDigest(batches)) });
+  /** What is signed is made from what was shown. @param {Schemas["EnteredView"]} entered */
+  confirm = ({ batches, salt }) => this.#send("confirm", { digest: base64url(paperDigest(batches, salt)) });
 }

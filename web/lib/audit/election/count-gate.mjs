@@ -42,6 +42,7 @@ function waited({ timeUs, election }) {
 export const COUNT_GATE = {
   CountAllowed: { rules: [theTimeOrAnOrganiserEndsTheWait], changes: [countAllowed, waited] },
   PaperBallotsEntered: { changes: [waited] },
+  PaperBallotsSealed: { changes: [waited] },
   PaperBallotsConfirmed: { changes: [waited] },
   TallyPublished: { rules: [theCountMayStart] },
 };

@@ -66,6 +66,7 @@ const ACTS = {
   PaperVotersTicked: ({ event }) => orders.ticking(event.voters),
   PaperVotersUnticked: ({ event }) => orders.ticking(event.voters, true),
   PaperBallotsEntered: ({ event }) => orders.enteringPaper(sha256(event.document)),
+  PaperBallotsSealed: ({ event }) => orders.enteringPaper(event.commitment),
   PaperBallotsConfirmed: ({ event }) => orders.confirmingPaper(event.digest),
 };
 

@@ -1,9 +1,8 @@
 // @ts-check
 // Votes on paper, or by hand in a meeting: who is ticked off, their ballots, and the second organiser who confirms them.
 
-import { sha256 } from "../../cryptography/sha256.mjs";
 import { equal, hex, unbase64url } from "../../format/bytes.mjs";
-import { isPossible, readPaper, takesPaper } from "../../format/paper.mjs";
+import { documentDigest, isPossible, readPaper, takesPaper } from "../../format/paper.mjs";
 import { isNamed } from "../../scheme/name.mjs";
 import { ensure } from "../book.mjs";
 import { inUnits } from "../roll.mjs";
@@ -14,9 +13,11 @@ import { countWaits, isCountHeld } from "./count-gate.mjs";
  * @import { Step, Topic } from "../book.mjs"
  * @import { Election } from "../tables.mjs"
  * @typedef {"PaperVotersTicked" | "PaperVotersUnticked"} Ticking
+ * @typedef {"PaperBallotsEntered" | "PaperBallotsSealed"} Entering
+ * @typedef {"PaperBallotsEntered" | "PaperBallotsConfirmed"} Publishing
  */
 
-/** @param {Step<Ticking | "PaperSlipsIssued" | "PaperBallotsEntered" | "PaperBallotsConfirmed">} step */
+/** @param {Step<Ticking | "PaperSlipsIssued" | Entering | "PaperBallotsConfirmed">} step */
 function organisersRecordPaperUntilTheCountMayBegin({ kind, event, election }) {
   const isTeller = kind !== "PaperBallotsConfirmed" && election.tellers.some((teller) => equal(teller, event.by));
   ensure(
@@ -66,13 +67,14 @@ function ticksChanged({ kind, event, election }) {
   paper.hasChangedSinceClose = election.status !== "open";
 }
 
-/** They are public once they are entered. @param {Step<"PaperBallotsEntered">} step */
+/** They are public once they are final. @param {Step<Entering>} step */
 function paperBallotsWaitWithTheCount({ election }) {
   ensure(!isCountHeld(election), "count", "CountedTooEarly", "the count has to wait");
 }
 
-/** @param {Step<"PaperBallotsEntered">} step */
+/** @param {Step<Publishing>} step */
 function theBallotsAreThoseOfTheMembersTickedOff({ event, election }) {
+  if (!event.document) return;
   const [definition, batches, ticked] = [definitionOf(election), readPaper(event.document), election.paper.voters];
   const arePossible = batches?.every((batch) => isPossible(definition, batch));
   ensure(batches && arePossible, "ballots", "MalformedPaper", "these cannot be ballots of this election");
@@ -97,11 +99,12 @@ function aSecondOrganiserHasASay({ event, election }) {
   ensure(isRight, "ballots", "PaperNotConfirmed", "a second organiser has to confirm the paper ballots");
 }
 
-/** @param {Step<"PaperBallotsEntered">} step */
-function ballotsEntered({ timeUs, event, election: { paper } }) {
-  paper.entered = { document: event.document, by: event.by, timeUs };
-  paper.entries.push((readPaper(event.document) ?? []).map(({ voters }) => voters));
-  paper.isFinal = event.final;
+/** @param {Step<Entering>} step */
+function ballotsEntered({ kind, timeUs, event, election: { paper } }) {
+  const isSealed = kind === "PaperBallotsSealed";
+  const digest = isSealed ? event.commitment : documentDigest(event.document);
+  paper.entered = { document: new Uint8Array(), digest, by: event.by, timeUs };
+  paper.isFinal = !isSealed && event.final;
   paper.isConfirmedBySecond = false;
   paper.hasChangedSinceClose = true;
 }
@@ -109,16 +112,26 @@ function ballotsEntered({ timeUs, event, election: { paper } }) {
 /** @param {Step<"PaperBallotsConfirmed">} step */
 function anotherOrganiserConfirmsTheNewestEntry({ event, election }) {
   const { entered, isFinal } = election.paper;
-  const isNewest = entered && !isFinal && equal(sha256(entered.document), event.digest);
+  const isNewest = entered && !isFinal && equal(entered.digest, event.digest);
   ensure(entered && isNewest, "ballots", "PaperNotConfirmed", "these ballots do not wait to be confirmed");
   const isSecond = !equal(event.by, entered.by) || !needsConfirming(election, event.by);
   ensure(isSecond, "ballots", "PaperNotConfirmed", "they are confirmed by the organiser who entered them");
+  const document = event.document ?? entered.document;
+  const isOpened = document.length > 0 && equal(documentDigest(document, event.salt), event.digest);
+  ensure(isOpened, "ballots", "PaperNotConfirmed", "these are not the ballots that were sealed");
 }
 
 /** @param {Step<"PaperBallotsConfirmed">} step */
 function ballotsConfirmed({ event, election: { paper } }) {
   paper.isFinal = true;
   paper.isConfirmedBySecond = !equal(event.by, paper.entered?.by ?? event.by);
+}
+
+/** @param {Step<Publishing>} step */
+function ballotsPublished({ event: { document }, election: { paper } }) {
+  if (!document || !paper.entered) return;
+  paper.entered.document = document;
+  paper.entries.push((readPaper(document) ?? []).map(({ voters }) => voters));
 }
 
 const IN_TIME = organisersRecordPaperUntilTheCountMayBegin;
@@ -130,7 +143,11 @@ export const PAPER = {
   PaperSlipsIssued: { rules: [IN_TIME, slipsAreForASecretVoteOfAMeeting, allAreTickedOff] },
   PaperBallotsEntered: {
     rules: [IN_TIME, paperBallotsWaitWithTheCount, theBallotsAreThoseOfTheMembersTickedOff, aSecondOrganiserHasASay],
-    changes: [ballotsEntered],
+    changes: [ballotsEntered, ballotsPublished],
   },
-  PaperBallotsConfirmed: { rules: [IN_TIME, anotherOrganiserConfirmsTheNewestEntry], changes: [ballotsConfirmed] },
+  PaperBallotsSealed: { rules: [IN_TIME, paperBallotsWaitWithTheCount], changes: [ballotsEntered] },
+  PaperBallotsConfirmed: {
+    rules: [IN_TIME, anotherOrganiserConfirmsTheNewestEntry, theBallotsAreThoseOfTheMembersTickedOff],
+    changes: [ballotsConfirmed, ballotsPublished],
+  },
 };
