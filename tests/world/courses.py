@@ -23,7 +23,7 @@ from tests.world.meeting import Vote
 from tests.world.named import NamedLife
 from tests.world.next_vote import corrected_and_passed_on
 from tests.world.nominations import filled, nominating
-from tests.world.paper import PaperLife, on_paper
+from tests.world.paper import PaperLife, on_paper, with_one_organiser
 from tests.world.waiting import WaitingLife, waiting
 
 
@@ -108,6 +108,7 @@ def everything() -> list[c.Command]:
         *settled(unopposed := Life("settled")),
         c.ConcludeElection(unopposed.command("conclude"), unopposed.election, unopposed.organiser),
         *on_paper(PaperLife("paper")),
+        *with_one_organiser(PaperLife("final paper")),
         *waiting(WaitingLife()),
         *(by_hand := Vote(Life("hall"), "hands")).arriving(),
         by_hand.by_hand(),

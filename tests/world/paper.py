@@ -71,6 +71,15 @@ def on_paper(life: PaperLife) -> list[c.Command]:
     ]
 
 
+def with_one_organiser(life: PaperLife) -> list[c.Command]:
+    """Returns the commands of an election whose paper ballots are final at once."""
+    voter = life.voters[0]
+    return [
+        *(life.register("organiser"), *life.drafting(), *life.opening()),
+        *(life.tick(voter), life.close(), life.enter(life.ballots({voter: [0]}))),
+    ]
+
+
 DEPUTY = b"d" * 16
 VOTERS = [Voter(number, weight) for number, weight in enumerate((1, 5, 5, 1, 1, 1, 5, 1))]
 """The first four get a credential, the next three vote on paper, and the last is ticked off by mistake."""

@@ -4,13 +4,10 @@
 
 import { isFor } from "../counting/conditions.mjs";
 import { FORMS } from "../counting/forms.mjs";
-import { sha256 } from "../cryptography/sha256.mjs";
 import { hasExactly, isInt, isText } from "../definitions/checking.mjs";
-import { DocumentError, decode, encode } from "../definitions/document.mjs";
+import { DocumentError, decode } from "../definitions/document.mjs";
 import { textsFit } from "../definitions/names.mjs";
 import { isNamed } from "../scheme/name.mjs";
-import { unbase64url } from "./bytes.mjs";
-import { frameHash } from "./frame.mjs";
 
 /**
  * @import { Definition } from "../../schemes/interface.mjs"
@@ -24,16 +21,6 @@ const VOTER = /^[\w-]{21}[AQgw]$/;
 
 /** Hands can be raised in every meeting. @param {Definition} definition */
 export const takesPaper = (definition) => Boolean(definition.paper || definition.meeting);
-
-/**
- * Hashes a document of paper ballots. A sealed one has a salt, because its figures could be guessed.
- * @param {Uint8Array} document @param {Uint8Array | null} [salt] @returns {Uint8Array}
- */
-export const documentDigest = (document, salt) =>
-  salt ? frameHash("paper-commitment", salt, document) : sha256(document);
-
-/** Computes what the organiser signs, and a second one confirms. @param {Batch[]} batches @param {string | null} [salt] */
-export const paperDigest = (batches, salt) => documentDigest(encode({ batches }), salt ? unbase64url(salt) : null);
 
 /** @param {any} value @param {(item: any) => unknown} isItem */
 const isListOf = (value, isItem) => Array.isArray(value) && value.every(isItem);

@@ -3,7 +3,7 @@
 import { readDefinition } from "../../lib/definitions/definition.mjs";
 import { base64url, unbase64url } from "../../lib/format/bytes.mjs";
 import * as orders from "../../lib/format/orders.mjs";
-import { paperDigest } from "../../lib/format/paper.mjs";
+import { paperDigest } from "../../lib/format/paper-digest.mjs";
 import { api } from "../../ui/api.mjs";
 import { merging } from "./merging.mjs";
 

@@ -2,6 +2,7 @@
 // Paper beside online: the ballot paper to print, the members to tick off, and after the close their ballots.
 
 import { smallSets } from "../../lib/anonymity.mjs";
+import { paperDigest } from "../../lib/format/paper-digest.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { linkButton, moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -146,15 +147,14 @@ export class Screen extends Component {
   }
 
   /** @param {Schemas["EnteredView"]} entered */
-  #entered(entered) {
+  #entered({ batches, salt, final, may_confirm: mayConfirm }) {
     const { desk, votes } = this;
-    const { batches, final, may_confirm: mayConfirm } = entered;
     const correct = () => {
       this.form.fill(batches);
       this.#isCorrecting = true;
       desk.page.turn();
     };
-    const onClick = () => desk.try(() => votes.confirm(entered).then(() => desk.reload()));
+    const onClick = () => desk.try(() => votes.confirm(paperDigest(batches, salt)).then(() => desk.reload()));
     const state = final ? "final" : mayConfirm ? "check" : "waiting";
     return html`${notice({ kind: final ? "good" : "warn", title: t(`paper.${state}`), text: t(`paper.${state}.text`) })}
       ${summary(votes, batches)}

@@ -3,7 +3,6 @@
 
 import { readDefinition } from "../../lib/definitions/definition.mjs";
 import { base64url, unbase64url } from "../../lib/format/bytes.mjs";
-import { paperDigest } from "../../lib/format/paper.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { weightClassesOf } from "../../schemes/definitions.mjs";
 import { api, shortForm } from "../../ui/api.mjs";
@@ -109,6 +108,6 @@ export class PaperVotes {
     return this.#send("ballots", { batches: sorted, version, salt });
   }
 
-  /** What is signed is made from what was shown. @param {Schemas["EnteredView"]} entered */
-  confirm = ({ batches, salt }) => this.#send("confirm", { digest: base64url(paperDigest(batches, salt)) });
+  /** @param {Uint8Array} digest Compute it from the ballots that were shown, because it may be signed. */
+  confirm = (digest) => this.#send("confirm", { digest: base64url(digest) });
 }

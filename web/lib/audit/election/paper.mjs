@@ -2,7 +2,8 @@
 // Votes on paper, or by hand in a meeting: who is ticked off, their ballots, and the second organiser who confirms them.
 
 import { equal, hex, unbase64url } from "../../format/bytes.mjs";
-import { documentDigest, isPossible, readPaper, takesPaper } from "../../format/paper.mjs";
+import { isPossible, readPaper, takesPaper } from "../../format/paper.mjs";
+import { documentDigest } from "../../format/paper-digest.mjs";
 import { isNamed } from "../../scheme/name.mjs";
 import { ensure } from "../book.mjs";
 import { inUnits } from "../roll.mjs";
