@@ -11,7 +11,7 @@ GROUPS = {
     """,
     "voting": """
         opening rounds RollListed casting paper closing EpochEnded pausing resumed
-        corrections withdrawals statements reissuing
+        corrections withdrawals held_withdrawals statements reissuing
     """,
     "result": """
         board publishing release counting count count_gate TallyAttested

@@ -66,9 +66,16 @@ async def corrected_anonymously(log: Log, election: TrustedElection) -> TrustedE
 
 def _with_candidacy(election: TrustedElection, entry: Entry, *, undo: bool) -> TrustedElection:
     candidate = number_in(entry.fields, "question"), str(entry.fields.get("name"))
-    if election.definition.way and not election.is_ordered(orders.withdrawing(*candidate, undo=undo), entry):
+    if election.definition.way and not _is_candidacy_ordered(election, entry, candidate, undo=undo):
         raise Untrusted("the organiser did not sign what the node shows")
     return replace(election, withdrawn=election.withdrawn - {candidate} if undo else election.withdrawn | {candidate})
+
+
+def _is_candidacy_ordered(election: TrustedElection, entry: Entry, candidate: tuple[int, str], *, undo: bool) -> bool:
+    salt = entry.fields.get("salt")
+    if undo or not isinstance(salt, bytes):
+        return election.is_ordered(orders.withdrawing(*candidate, undo=undo), entry)
+    return election.is_ordered(orders.holding(orders.withdrawal_commitment(salt, *candidate)), entry, "hold_order")
 
 
 def _require_order(election: TrustedElection, kind: str, entry: Entry) -> None:

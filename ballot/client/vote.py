@@ -74,9 +74,9 @@ class TrustedElection:
         opens_us = min(self.definition.opens_us, self.started_us or self.definition.opens_us)
         return opens_us <= time_us and not 0 < self.closes_us <= time_us
 
-    def is_ordered(self, act: orders.Act, entry: Entry) -> bool:
-        """Whether the entry has the organiser's order for this act."""
-        order, key = entry.fields.get("order"), bytes.fromhex(self.definition.organiser_key or "")
+    def is_ordered(self, act: orders.Act, entry: Entry, field: str = "order") -> bool:
+        """Tells whether this field of the entry has the organiser's order for the act."""
+        order, key = entry.fields.get(field), bytes.fromhex(self.definition.organiser_key or "")
         if not isinstance(order, bytes) or len(order) != orders.ORDER_BYTES:
             return False
         return orders.read_order(order).is_signed(key, self.id, act)

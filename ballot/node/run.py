@@ -31,6 +31,7 @@ from ..projections.jobs.confirming import Confirming
 from ..projections.jobs.duties import Schedule
 from ..projections.jobs.duty import Duty, DutyGroup
 from ..projections.jobs.fork_reporting import ForkReporting
+from ..projections.jobs.held_withdrawals import HeldWithdrawals
 from ..projections.jobs.labelling import Labelling
 from ..projections.jobs.mailing import Mailing
 from ..projections.jobs.notifying import Notifying
@@ -115,7 +116,8 @@ async def _run(settings: Settings) -> bool:
     post = make_post(settings)
     mailing, notifying = Mailing(node, settings.dsn, post), Notifying(node, settings.dsn, post)
     by_the_clock = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding, Labelling)]
-    common: list[Duty[Any]] = [*by_the_clock, WaitingErasures(node, settings.dsn, post)]
+    erasures = WaitingErasures(node, settings.dsn, post)
+    common: list[Duty[Any]] = [*by_the_clock, erasures, HeldWithdrawals(node, settings.dsn)]
     of_schemes = [duty for scheme in node_schemes() for duty in scheme.jobs(node, settings.dsn, settings.spare_keys)]
     duty_group = DutyGroup(settings.dsn, [*common, *of_schemes])
     saved_usage = SavedUsage(post.provider, settings.state / "mail-usage.json")

@@ -9,7 +9,7 @@ import msgspec
 
 from ..client.organiser import Organiser
 from ..replay.corrections import correction_words, period, written
-from ..voting.candidates import UnknownCandidate, find_candidate
+from ..voting.candidates import Candidate, UnknownCandidate, find_candidate
 from ..voting.definitions.question import Question
 from ..voting.scheme import scheme_named
 from .code_keeping import require_addresses, signing, signing_options
@@ -112,36 +112,64 @@ def notice(election: bytes, text: str, mail: bool, yes: bool, **options: Any) ->
 @click.argument("name")
 @click.option("--question", type=click.IntRange(1), help="Its number, from 1, if the name stands in several.")
 @click.option("--undo", is_flag=True, help="Take the withdrawal back: the candidate stands again.")
+@click.option("--hold", is_flag=True, help="Keep it private until it is safe, and at the latest until the close.")
 @mail_option
 @yes_option
 @signing_options
 def withdraw(
-    election: bytes, name: str, question: int | None, undo: bool, mail: bool, yes: bool, **options: Any
+    election: bytes, name: str, question: int | None, undo: bool, hold: bool, mail: bool, yes: bool, **options: Any
 ) -> None:
     """Record that the candidate NAME withdraws from ELECTION, in public, until the close.
 
-    Ballots show it, the candidate cannot be elected, and rankings pass over them.
+    Ballots show it, the candidate cannot be elected, and rankings pass over them. It is refused while so few have voted
+    that their ballots could be recognised. Then use --hold, or correct the vote and send it again.
     """
 
-    async def work(at: Organiser) -> dict[str, Any]:
-        questions = msgspec.convert((await at.election(election))["questions"], list[Question])
+    async def work(organiser: Organiser) -> dict[str, Any]:
+        view = await organiser.election(election)
+        questions = msgspec.convert(view["questions"], list[Question])
         try:
             candidate = find_candidate(questions, name, question and question - 1)
         except UnknownCandidate as error:
             raise click.BadParameter(str(error), param_hint="NAME") from error
         tell(f"{candidate.name}, in question {candidate.question + 1}: {questions[candidate.question].text}")
-        option = questions[candidate.question].candidates.index(candidate.name)
-        after = await at.secrecy(election, after="withdraw", question=candidate.question, option=option)
-        for warning in secrecy_warnings(after):
-            tell(f"warning: {warning}")
-        confirm(
-            yes, f"{'Let this candidate stand again' if undo else 'Withdraw this candidate'}? It is recorded in public"
-        )
-        shown = await at.withdraw_candidate(election, candidate.question, candidate.name, undo=undo, mail=mail)
-        withdrawn = zip(questions, _mailed(shown, mail)["withdrawn"], strict=True)
-        return {"withdrawn": [asked.candidates[option] for asked, numbers in withdrawn for option in numbers]}
+        is_held = any((row["question"], row["option"], row["name"]) == candidate for row in view["held_withdrawals"])
+        if undo and (hold or is_held):
+            confirm(yes, "Take the held withdrawal back? Nobody outside the committee learns whose it was")
+            view = await organiser.drop_withdrawal(election, candidate.question, candidate.name)
+        elif hold:
+            confirm(yes, "Have this withdrawal held? It becomes public when that is safe, or with the close")
+            view = await organiser.hold_withdrawal(election, candidate.question, candidate.name, mail=mail)
+        else:
+            await _confirm_in_public(organiser, election, candidate, undo=undo, yes=yes)
+            view = await organiser.withdraw_candidate(
+                election, candidate.question, candidate.name, undo=undo, mail=mail
+            )
+        numbers = zip(questions, _mailed(view, mail)["withdrawn"], strict=True)
+        return {
+            "withdrawn": [asked.candidates[option] for asked, withdrawn in numbers for option in withdrawn],
+            "held": [row["name"] for row in view["held_withdrawals"]],
+        }
 
-    run(signing, work, options, lambda shown: f"withdrawn: {', '.join(shown['withdrawn']) or 'nobody'}")
+    run(signing, work, options, _withdrawals_text)
+
+
+async def _confirm_in_public(
+    organiser: Organiser, election: bytes, candidate: Candidate, *, undo: bool, yes: bool
+) -> None:
+    """Asks before a withdrawal or a reinstatement. It does not ask about one that would be refused."""
+    secrecy = await organiser.secrecy(election, after="withdraw", question=candidate.question, option=candidate.option)
+    if secrecy["refused"]:
+        remedy = "correct the vote and send it again" if undo else "add --hold, or correct the vote and send it again"
+        raise click.ClickException(f"so few have voted that this would expose their ballots: {remedy}")
+    for warning in secrecy_warnings(secrecy):
+        tell(f"warning: {warning}")
+    confirm(yes, f"{'Let this candidate stand again' if undo else 'Withdraw this candidate'}? It is recorded in public")
+
+
+def _withdrawals_text(names: Mapping[str, Any]) -> str:
+    text = f"withdrawn: {', '.join(names['withdrawn']) or 'nobody'}"
+    return f"{text}\nheld: {', '.join(names['held'])}" if names["held"] else text
 
 
 @click.command(cls=ElectionCommand, short_help="Cancel an election for good.")

@@ -149,6 +149,26 @@ def small(sets: Iterable[AnonymitySet]) -> list[AnonymitySet]:
     return [found for found in sets if found.cause]
 
 
+def exposes_cast_ballots(sets: Iterable[AnonymitySet]) -> bool:
+    """Tells whether a change of the candidates has left a small set that no further ballot can join."""
+    return any(group.cause == "withdrawal" and not group.is_open for group in sets)
+
+
+def is_crowded_for_good(so_far: Iterable[AnonymitySet], forecast: Iterable[AnonymitySet]) -> bool:
+    """Tells whether every further ballot joins a crowd of those cast `so_far`, unless its class is small anyway."""
+    crowded = {group.franchise for group in so_far if group.is_open and group.people >= CROWD}
+    return all(group.franchise in crowded for group in forecast if group.is_open and group.cause != "class")
+
+
+def narrows(before: Iterable[AnonymitySet], after: Iterable[AnonymitySet]) -> bool:
+    """Tells whether an action leaves a small set, of ballots cast or to come, that was not there before it."""
+
+    def sizes(sets: Iterable[AnonymitySet]) -> Counter[tuple[Franchise, int]]:
+        return Counter((group.franchise, group.ballots) for group in small(sets))
+
+    return not sizes(after) <= sizes(before)
+
+
 class Exposure(NamedTuple):
     """So many online ballots may not be secret. `alone` of them are not: one person cast their whole set."""
 
@@ -195,7 +215,7 @@ WARNINGS: dict[Cause, tuple[str, str]] = {
     "offline": ("nearly all others vote on paper or by hand", "Let more members vote online, or all of them offline"),
     "withdrawal": (
         "fewer than five were offered the same candidates",
-        "Wait until more have voted, announce the withdrawal in a notice instead, or cancel and start again",
+        "Have a withdrawal held until it is safe, or correct the vote and send it again",
     ),
     "proxies": ("fewer than five people cast their ballots", "Spread the proxies over more holders"),
     "paper": ("fewer than five voted on paper with their weight and group", "Tell them, or let more vote on paper"),

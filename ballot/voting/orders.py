@@ -21,6 +21,8 @@ LASTS_US = 3_600_000_000
 """A server could keep an order back until it suits. So it is good for no longer than a wrong clock may need."""
 MOST_ORDERED = 1000
 """One order is one entry, which every node handles in one step. So many voters fit."""
+SALT_BYTES = 32
+"""The length of the salt in the commitment to a held withdrawal."""
 _LAYOUT = struct.Struct(">QQ32s64s")
 ORDER_BYTES = _LAYOUT.size
 
@@ -81,6 +83,16 @@ def noticing(text: str) -> Act:
 def withdrawing(question: int, name: str, *, undo: bool = False) -> Act:
     """This candidate withdraws; with `undo`, stands again."""
     return b"reinstate" if undo else b"withdraw", u32(question), name.encode()
+
+
+def withdrawal_commitment(salt: bytes, question: int, name: str) -> bytes:
+    """Returns what the log shows of a held withdrawal. Without the salt, trying each candidate would find her."""
+    return frame_hash("held-withdrawal", salt, u32(question), name.encode())
+
+
+def holding(commitment: bytes, *, undo: bool = False) -> Act:
+    """Returns the act of having a withdrawal held; with `undo`, of taking a held one back."""
+    return b"drop-withdrawal" if undo else b"hold-withdrawal", commitment
 
 
 def adding_statement(question: int, name: str, text: str) -> Act:

@@ -289,6 +289,7 @@ class Election(TableRow, frozen=True):
     pause: bytes = b""  # and the hash of its entry.
     resumed_at: int = 0  # The newest resumption.
     resumed_us: int = 0
+    held_withdrawals: int = 0  # How many are held now.
 
     @property
     def is_paused(self) -> bool:
@@ -340,6 +341,17 @@ class Withdrawal(TableRow, frozen=True):
     option: int
     in_force: bool = False
     casts: int = 0
+
+
+@table("held_withdrawals", Scope.RULES)
+class HeldWithdrawal(TableRow, frozen=True):
+    """See `election/held_withdrawals.py`. It is `in_force` until it is published or taken back."""
+
+    election: bytes
+    commitment: bytes
+    in_force: bool = False
+    held_at: int = 0  # The entry whose private part says whose withdrawal it is.
+    signed: bytes = b""  # That entry's order, if it has one.
 
 
 @table("rulings")

@@ -1,13 +1,16 @@
 """Corrects an election after its opening, and tells the voters."""
 
+import secrets
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from typing import Annotated
 
 from falcon.asgi import Request, Response
 from msgspec import Meta
 
 from ...ledger.format.entry import decode_map
+from ...projections.elections.held_withdrawals import holds_of
 from ...projections.elections.trustees import TrusteeRow
 from ...projections.elections.trustees import of as trustees_of
 from ...voting import commands as c
@@ -16,8 +19,10 @@ from ...voting.contests.names import same_key
 from ...voting.definitions.document import MAX_INTEGER
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.drafts.draft import ElectionDraft
+from ...voting.election.held_withdrawals import DropWithdrawal, Hold, HoldWithdrawal
 from ...voting.election.mail import CANCELLATION, DATES, NOTICE
 from ...voting.election.statements import MAX_STATEMENT, AddStatement
+from ...voting.orders import SALT_BYTES
 from ..plumbing.fields import CandidateQuestion
 from ..plumbing.parse import Input, doc
 from ..plumbing.problems import Refused
@@ -115,6 +120,26 @@ async def withdraw_candidate(request: CorrectionRequest, name: str, question: in
     await request.require_allowed()
     await request.record(c.WithdrawCandidate(*request.ids, *candidate, undo, request.order), **candidate._asdict())
     await request.notify(NOTICE)
+
+
+async def hold_withdrawal(request: CorrectionRequest, name: str, question: int | None, salt: bytes | None) -> None:
+    if salt is not None and len(salt) != SALT_BYTES:
+        raise Refused("BadDefinition", f"a salt has {SALT_BYTES} bytes")
+    candidate = await request.candidate(name, question)
+    await request.require_allowed()
+    hold = Hold(*candidate, bytes(salt or secrets.token_bytes(SALT_BYTES)), request.mail)
+    await request.record(HoldWithdrawal(*request.ids, hold, request.order))
+
+
+async def drop_withdrawal(request: CorrectionRequest, name: str, question: int | None) -> None:
+    """Takes a held withdrawal back. The leader hears of an ended one too, because this may be a retry."""
+    services = request.services
+    candidate = await request.candidate(name, question)
+    holds = await services.ask(partial(holds_of, with_ended=True), services.private, request.election)
+    commitments = [hold.commitment for hold in holds if (hold.question, hold.option, hold.name) == candidate]
+    if not commitments:
+        raise Refused("NotWithdrawn", f"no withdrawal of {candidate.name} is held")
+    await request.record(DropWithdrawal(*request.ids, commitments[-1], request.order))
 
 
 async def add_statement(request: CorrectionRequest, body: StatementBody) -> None:

@@ -12,7 +12,8 @@ from msgspec.structs import replace
 
 from ...ledger.format.base64url import b64, unb64
 from ...mail.letter import word
-from ...projections.elections import corrections, nominations, queries
+from ...projections.elections import nominations, queries
+from ...projections.elections.held_withdrawals import withdrawn_or_held
 from ...projections.meetings.agenda import agenda_at
 from ...projections.meetings.lineage import read_lineage
 from ...projections.meetings.wording import Wording, wording_at_beginning
@@ -118,7 +119,8 @@ async def _copied_votes(
     drafts = {}
     call: PlannedCall | UnsetType = UNSET
     for vote in (item.id for item in wording.items if item.is_vote):
-        draft, own_call = await asyncio.to_thread(copied, vote, await services.ask(corrections.withdrawn, vote))
+        withdrawn = await services.ask(withdrawn_or_held, services.private, vote)
+        draft, own_call = await asyncio.to_thread(copied, vote, withdrawn)
         drafts[ids[vote]] = draft
         call = call or own_call
     return _Votes(drafts, call)

@@ -13,7 +13,9 @@ from ..actions.corrections import (
     CorrectionRequest,
     StatementBody,
     add_statement,
+    drop_withdrawal,
     give_up,
+    hold_withdrawal,
     move_deadline,
     report_lost_key,
     show_notice,
@@ -23,7 +25,7 @@ from ..actions.corrections import (
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.fields import CandidateQuestion, MailsVoters
 from ..plumbing.order_parameter import OrderParameter, order_in
-from ..plumbing.parse import Input, Nothing, doc
+from ..plumbing.parse import B64, Input, Nothing, doc
 from ..services import Routes, derive_id
 from ..views.elections import ElectionView, election_view
 
@@ -49,6 +51,14 @@ class WithdrawalBody(Input, frozen=True):
     question: CandidateQuestion = None
     undo: Annotated[bool, doc("The candidate stands again.")] = False
     mail: MailsVoters = False
+    hold: Annotated[
+        bool,
+        doc(
+            "Keeps the withdrawal and its mail private until it exposes no ballot, and at the latest until the close. "
+            "With `undo`, it takes a held withdrawal back."
+        ),
+    ] = False
+    salt: Annotated[B64 | None, doc("With `hold` and an order: the 32 random bytes of the signed commitment.")] = None
 
 
 class GiveUpBody(Input, frozen=True):
@@ -124,7 +134,7 @@ class Corrections(Routes):
     @route(
         f"POST {ELECTION}/withdraw",
         "organiser",
-        "NotOpen TooLate UnknownCandidate AlreadyWithdrawn NotWithdrawn",
+        "NotOpen TooLate UnknownCandidate AlreadyWithdrawn NotWithdrawn WouldExposeBallots BadDefinition",
         appends=True,
         limited=True,
         example={"name": "Grace", "mail": True},
@@ -138,9 +148,17 @@ class Corrections(Routes):
         body: WithdrawalBody,
         order: OrderParameter = UNSET,
     ) -> ElectionView:
-        """Record that a candidate withdraws, or take that back, until the close."""
+        """Record that a candidate withdraws, or take that back, until the close.
+
+        Either is refused if fewer than five of the ballots that were cast could be told from the rest afterwards.
+        """
         request = CorrectionRequest(self._services, req, resp, user, election, order_in(order), body.mail)
-        await withdraw_candidate(request, body.name, body.question, undo=body.undo)
+        if not body.hold:
+            await withdraw_candidate(request, body.name, body.question, undo=body.undo)
+        elif body.undo:
+            await drop_withdrawal(request, body.name, body.question)
+        else:
+            await hold_withdrawal(request, body.name, body.question, body.salt)
         return await election_view(self._services, election, user)
 
     @route(

@@ -16,6 +16,7 @@ from ...projections.db.rows import Connection
 from ...projections.elections import corrections, nominations, queries
 from ...projections.elections.contacts import current_contact
 from ...projections.elections.corrections import CorrectionRow
+from ...projections.elections.held_withdrawals import holds_of
 from ...projections.elections.outages import backup_until_us
 from ...projections.elections.rounds import later_rounds
 from ...projections.elections.statements import LateStatement, late_statements
@@ -96,6 +97,15 @@ class OrdersView(msgspec.Struct, frozen=True):
 
     number: Annotated[int, doc("That of the newest order, or 0.")]
     hash: Annotated[B64, doc("That of the newest order, or zeros.")]
+
+
+class HeldWithdrawalView(msgspec.Struct, frozen=True):
+    """A withdrawal that is not public yet."""
+
+    question: Annotated[int, doc("The number of the candidate's question, from 0.")]
+    option: Annotated[int, doc("The candidate's number, from 0.")]
+    name: Annotated[str, doc("The candidate's.")]
+    salt: Annotated[B64, doc("That of the commitment, which an order signs to take the withdrawal back.")]
 
 
 class ElectionView(msgspec.Struct, frozen=True):
@@ -215,6 +225,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     declared_at: Annotated[datetime | None, doc("When the chair declared a meeting's unopposed item elected.")] = None
     archived: Annotated[bool, doc("It is left out of lists, unless they ask for the archive.")] = False
     statements: Annotated[list[LateStatement], doc("Those added after the opening. Not in lists.")] = []
+    held_withdrawals: Annotated[list[HeldWithdrawalView], doc("Only for the committee.")] = []
     waits_for_vote: Annotated[
         B64 | None, doc("In a meeting's `votes`, for the committee: the earlier one that must be counted first.")
     ] = None
@@ -357,6 +368,15 @@ def _has_derived_ballot(draft: ElectionView) -> bool:
     return draft.question_ids is not None or bool(draft.unopposed or draft.nominees) or gains_rule
 
 
+def _sees_holds(seen: queries.UserElection) -> bool:
+    return bool(seen.seat and seen.election.held_withdrawals)
+
+
+async def _hold_views(connection: Connection, services: Services, election: bytes) -> list[HeldWithdrawalView]:
+    holds = await holds_of(connection, services.private, election)
+    return [HeldWithdrawalView(hold.question, hold.option, hold.name, B64(hold.salt)) for hold in holds]
+
+
 async def views_of(
     services: Services, connection: Connection, page: Sequence[queries.UserElection]
 ) -> list[ElectionView]:
@@ -371,6 +391,8 @@ async def views_of(
                 connection, services.private, seen.election, decode_draft(documents[name][0]), known
             )
             views[name] = view(seen, trustees[name], draft, corrected[name])
+        elif shown and _sees_holds(seen):
+            views[name] = msgspec.structs.replace(shown, held_withdrawals=await _hold_views(connection, services, name))
     return list(views.values())
 
 
@@ -467,6 +489,8 @@ async def election_view(services: Services, election: bytes, user: bytes) -> Ele
         shown = msgspec.structs.replace(shown, pause=await services.ask(pause_view, seen.election, shown.keys_needed))
     if any(correction.kind == "statement" for correction in corrected):
         shown = msgspec.structs.replace(shown, statements=await services.ask(late_statements, corrected))
+    if _sees_holds(seen):
+        shown = msgspec.structs.replace(shown, held_withdrawals=await services.ask(_hold_views, services, election))
     if counted:
         shown = msgspec.structs.replace(shown, proxies_given=counted.given, proxies_used=counted.used)
     if ordered is None:

@@ -10,7 +10,7 @@ from ...projections.elections import queries
 from ...projections.meetings import meetings
 from ...projections.results.anonymity import Action, sets_of
 from ...projections.roll import franchises
-from ...voting.anonymity import WARNINGS, AnonymitySet, Cause, exposure, small
+from ...voting.anonymity import WARNINGS, AnonymitySet, Cause, exposes_cast_ballots, exposure, small
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.life_cycle import Status
 from ...voting.merging import Moves, meeting_merges, merges, vote_merges
@@ -39,6 +39,7 @@ class SecrecyView(msgspec.Struct, frozen=True):
     exposed: Annotated[int, doc("How many online ballots may not stay secret.")]
     alone: Annotated[int, doc("How many of them will not.")]
     warnings: list[SecrecyWarning]
+    refused: Annotated[bool, doc("With `after=withdraw`: that would be refused with `WouldExposeBallots`.")]
 
 
 def warning_views(sets: Iterable[AnonymitySet]) -> list[SecrecyWarning]:
@@ -81,4 +82,4 @@ async def secrecy_view(
         moves = await planned_moves(services, connection, row, draft)
         candidate = question, -1 if option is None else option
         sets = await sets_of(connection, row, draft, action, candidate, moves=moves, private=services.private)
-    return SecrecyView(*exposure(sets), warning_views(sets))
+    return SecrecyView(*exposure(sets), warning_views(sets), action == "withdraw" and exposes_cast_ballots(sets))

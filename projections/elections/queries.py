@@ -97,6 +97,7 @@ class ElectionRow:
     pause: bytes | None = None
     resumed_at: int = 0
     resumed_us: int = 0
+    held_withdrawals: int = 0
     awaited_since_us: int | None = None  # Since when its trustees' part is due, if the scheme says so.
     archived: bool = False
     concluded: bool = False  # It has ended with a result that needed no vote.

@@ -32,8 +32,10 @@ from ...voting.seating.decision import Decision, Ruling
 from ...voting.seating.unopposed import UnopposedResult, decide_unopposed
 from ..db.derived import Derived
 from ..db.lease import in_thread
+from ..db.private import PrivateReader
 from ..db.rows import Connection, quoted, select
 from ..elections import queries
+from ..elections.held_withdrawals import holds_of
 from ..elections.queries import ElectionRow
 from ..elections.rounds import bare_election, compared_roll, family_of
 from ..meetings import meetings
@@ -162,15 +164,19 @@ def _skipped(election: str, ruling: Ruling, rounds: Sequence[CountedRound]) -> l
     return skipped_officers(chain.contests, chain.steps(), chain.one_office, ruling, chain.edition)
 
 
-async def is_settled_by_withdrawals(connection: Connection, election: bytes) -> bool:
-    """Whether the withdrawals from this further round would keep it from being held again."""
+async def is_settled_by_withdrawals(connection: Connection, private: PrivateReader, election: bytes) -> bool:
+    """Tells whether the withdrawals from this further round, public or not, would keep it from being repeated."""
     held = next(opened for opened in await family_of(connection, election) if opened.row.election == election)
     if held.row.annulled_at or held.fixed is None:
         return held.link.withdrawals_annulled
     follows = b64(held.link.first_round)
     continues = held.fixed.continues
     held = await with_documents(connection, held)
-    withdrawals = await _rows(connection, t.Withdrawal, election)
+    unpublished = [
+        t.Withdrawal(election, hold.question, hold.option, in_force=True, at=held.row.at)
+        for hold in await holds_of(connection, private, election)
+    ]
+    withdrawals = [*await _rows(connection, t.Withdrawal, election), *unpublished]
     rounds = [
         held.with_withdrawals(counted, withdrawals) if counted.election == follows else counted
         for counted in await _chain_of(connection, await _whole_row(connection, held.link.first_round))

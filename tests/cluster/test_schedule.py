@@ -7,7 +7,7 @@ import pytest
 
 from ballot.client.api import Refused
 from ballot.ledger.format.entry import Entry
-from tests.support.town import Town
+from tests.support.town import FRUIT, Town
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = [pytest.mark.cluster, pytest.mark.core, pytest.mark.failover, pytest.mark.own_town]
@@ -37,6 +37,22 @@ async def test_elections_open_and_close_at_their_times_once_though_the_leader_is
     await town.ready_to_cast(voter, early)
     times = {("ElectionStarted", closing): earlier, ("ElectionClosed", closing): due, ("ElectionStarted", opening): due}
     check_log(await town.entries(), times)
+
+
+@pytest.mark.extended
+async def test_a_held_withdrawal_outlives_its_leader_and_takes_effect_at_the_deadline(town: Town) -> None:
+    voters = [await town.voter() for _ in range(6)]
+    election = await town.draft(voters)
+    due = town.deadline()
+    await town.organiser.amend(election, {"closes_at": due.isoformat()})
+    await town.organiser.open(election)
+    await town.caught_up()
+    await town.vote(voters[0], await voters[0].fetch_election(election), (0,))
+    await town.organiser.hold_withdrawal(election, 0, FRUIT.options[0])
+    await killed_at(town, due)
+    assert (await town.organiser.wait_for(election, ["tallied"], PATIENCE_S))["withdrawn"] == [[0]]
+    [decision] = (await town.organiser.results(election))["decision"]
+    assert FRUIT.options[0] not in [seat["name"] for seat in decision["seats"]]
 
 
 async def killed_at(town: Town, due: datetime) -> None:

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from ballot.voting import commands as c
 from ballot.voting import orders
 from ballot.voting.definitions.definition import decode_definition, encode_definition
+from ballot.voting.election.held_withdrawals import DropWithdrawal, Hold, HoldWithdrawal, PublishWithdrawal
 from tests.world.coded import CodedLog
 from tests.world.election import ELECTION, ORGANISER, ElectionLog
 from tests.world.life import Life
@@ -31,11 +32,20 @@ class WaitingLife(Life):
         command = self.command("candidate", self.sent)
         return c.WithdrawCandidate(command, self.election, self.organiser, question, option, name, undo)
 
+    def hold_withdrawal(self, hold):
+        return HoldWithdrawal(self.command("hold", hold.salt), self.election, self.organiser, hold)
+
+    def drop_withdrawal(self, hold):
+        return DropWithdrawal(self.command("drop", hold.salt), self.election, self.organiser, hold.commitment)
+
 
 def waiting(life):
-    """A candidate withdraws and stands again, and the organiser starts the count."""
+    """A candidate withdraws and stands again, also by way of a hold, and the organiser starts the count."""
+    dropped, published = (Hold(0, 0, "Yes", bytes([number]) * 32, mail=False) for number in range(2))
     return [
         *(life.register("organiser"), *life.drafting(), *life.opening()),
+        *(life.hold_withdrawal(dropped), life.drop_withdrawal(dropped), life.hold_withdrawal(published)),
+        *(PublishWithdrawal(life.election, published), life.withdraw_candidate(undo=True)),
         *(life.withdraw_candidate(), life.withdraw_candidate(undo=True), life.close(), life.allow_count()),
     ]
 
@@ -70,6 +80,27 @@ class TimedLog(WaitingLog):
 class CodedWaitingLog(WaitingLog, CodedLog):
     def _ordered(self, act, command):
         self._act(act, command)
+
+
+class HoldingLog(CodedLog):
+    """The withdrawals of candidates 0 and 1 are held. The second is taken back, and the first is published."""
+
+    withdrawn = {0: {0}}  # noqa: RUF012
+
+    def _publish(self):
+        names = self.definition.questions[0].options
+        kept, dropped = (Hold(0, option, names[option], bytes([option]) * 32, mail=False) for option in range(2))
+        for hold in (kept, dropped):
+            self._act(orders.holding(hold.commitment), HoldWithdrawal(hold.commitment[:16], ELECTION, ORGANISER, hold))
+        dropping = DropWithdrawal(b"taken back again", ELECTION, ORGANISER, dropped.commitment)
+        self._act(orders.holding(dropped.commitment, undo=True), dropping)
+        self.carry_out(PublishWithdrawal(ELECTION, kept))
+        super()._publish()
+
+
+@cache
+def holding_log():
+    return HoldingLog("code")
 
 
 @cache

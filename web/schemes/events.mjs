@@ -47,6 +47,8 @@ export const KINDS = {
   ForkRecorded: { lost_header: blob, lost_proof: list(hash), lost_note: blob, kept_header: blob, kept_proof: list(hash), kept_note: blob },
   ElectionGivenUp: { order: optional(bytes(112)), election: id, eid: hash, by: blob, missing: list(pair(positive, rsa3072)), reason: statement },
   GuestMarked: { election: id, voter: id, guest: truth },
+  WithdrawalDropped: { order: optional(bytes(112)), election: id, eid: hash, by: blob, commitment: hash },
+  WithdrawalHeld: { order: optional(bytes(112)), election: id, eid: hash, by: blob, commitment: hash },
   ContestsDirected: { election: id, by: blob, voter: id, holder: id, digest: hash, withdrawn: truth, signer: optional(hash), signature: optional(bytes(64)) },
   HolderInstructed: { election: id, by: blob, voter: id, holder: id, digest: hash, signer: optional(hash), signature: optional(bytes(64)) },
   ProxyDirected: { election: id, by: blob, voter: id, holder: id, digest: hash, signer: optional(hash), signature: optional(bytes(64)) },
@@ -124,7 +126,7 @@ export const KINDS = {
   UnopposedDeclared: { election: id, meeting: id, by: blob },
   CodesGiven: { order: optional(bytes(112)), election: id, eid: bytesUpTo(32), keys: list(pair(id, hash)), replaced: count, meeting_key: optional(hash), meeting_order: optional(bytes(112)) },
   CandidateReinstated: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: count },
-  CandidateWithdrawn: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: count },
+  CandidateWithdrawn: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: count, salt: optional(hash), hold_order: optional(bytes(112)) },
   BallotsPublished: { election: id, eid: hash, epoch: optional(uint32), chunk: count, end: optional(truth), last: truth, ballots: list(blob) },
   BoardAttested: { election: id, eid: hash, board: count, node: positive, agrees: truth, digest: hash, signature: rsa3072 },
   BoardRejected: { election: id, eid: hash, board: count },
@@ -190,6 +192,8 @@ export const LIFE_CYCLE = {
   ExclusionChanged: when(["draft"], "ballots", "ChangedAfterFreeze"),
   ElectionGivenUp: when(["closed", "published"], "ballots", "GivenUpWrongly"),
   GuestMarked: when(["draft"], "ballots", "OutsideMeeting"),
+  WithdrawalDropped: when(["open"], "ballots", "CorrectedTooLate"),
+  WithdrawalHeld: when(["open"], "ballots", "CorrectedTooLate"),
   ContestsDirected: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   HolderInstructed: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   ProxyDirected: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
@@ -328,7 +332,7 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "SittingCalled", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "WithdrawalDropped", "WithdrawalHeld", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "SittingCalled", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
 
 /**
  * What an entry of these kinds records if it has a private part.
@@ -339,7 +343,7 @@ export const MEANINGS = new Map([["ElectionCancelled", "ElectionConcluded"], ["R
 /** The kinds and meanings in each group that readers can choose. */
 export const GROUPS = {
   preparation: ["AttachmentStored", "BallotFilled", "CeremonyStarted", "CodeFileLost", "CodesGiven", "CommitteeChanged", "ContestsDirected", "DealDisputed", "ElectionAmended", "ElectionDrafted", "ElectionHandedOver", "ElectionPassedOn", "HolderAgreed", "HolderInstructed", "HolderNamed", "HolderReleased", "KeyConfirmed", "KeyDealt", "MixKeyDropped", "MixTrusteeEnrolled", "NominationChanged", "NominationTextStored", "NominationsCalled", "ProxyDirected", "ProxyGiven", "ProxyTakenBack", "RemovalExplained", "TrusteeEnrolled", "TrusteeInvited", "TrusteeKeyDropped", "TrusteeWithdrawn", "VoterChanged", "VotersAdded"],
-  voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CastAnnounced", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionPaused", "ElectionReissued", "ElectionResumed", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded"],
+  voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CastAnnounced", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionPaused", "ElectionReissued", "ElectionResumed", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded", "WithdrawalDropped", "WithdrawalHeld"],
   result: ["BallotsPublished", "BoardAttested", "BoardRejected", "CountAbandoned", "CountAllowed", "CountAttested", "ElectionConcluded", "ElectionGivenUp", "MixCancelled", "MixKeyLost", "MixPartSent", "MixStarted", "MixStepAttested", "NamedBallotsPublished", "NomineeRulingMade", "RemarksWritten", "RulingMade", "RulingTakenBack", "TallyAttested", "TallyPublished", "TallySeeds", "TieConceded", "TrusteeKeyLost", "TrusteeKeyReleased", "UnopposedRulingMade", "UnopposedRulingTakenBack", "VoteAnnulled", "WithdrawalsAnnulled"],
   meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "ProjectorLinkRevoked", "RollCalled", "SittingCalled", "TellersChanged", "UnopposedDeclared", "VoteAdded"],
   mail: ["MailBounced", "MailClaimed", "MailOrdered", "MailReported", "NominationMailUpdated", "RemindersPlanned"],

@@ -79,6 +79,7 @@ TOPIC_ORDER = (
     "election.closing",
     "election.corrections",
     "election.withdrawals",
+    "election.held_withdrawals",
     "election.statements",
     "election.reissuing",
     "election.succession",

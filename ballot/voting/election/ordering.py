@@ -21,6 +21,7 @@ from .opening import ElectionOpened
 from .roll import VotersAdded
 from .topic import Topic
 from .voting_codes import CodesGiven
+from .withdrawals import CandidateWithdrawn
 
 Topic(
     findings={"signatures": "OrderMissing OrderSignature OrderOutOfTurn OrderExpired"},
@@ -94,6 +95,8 @@ def _needs_order(view: View, event: AnyOrderedEvent, definition: Definition, now
     match event:
         case ElectionClosed():
             return not election.is_past_closing_time(now_us)
+        case CandidateWithdrawn():
+            return event.salt is UNSET  # Otherwise it had its order when it was held.
         case CountAllowed():
             return now_us < (election.counts_us or election.closes_us + PATIENCE_US)
         case ElectionCancelled() if election.is_paused:

@@ -34,7 +34,8 @@ class ReviewedCandidate(NamedTuple):
 class ReissueElection(Command, frozen=True):
     """`replacement` is a draft with a copy of the roll at `roll_version`. `order` is for the cancellation.
 
-    `candidates` are those of the election, as they were when the replacement was made.
+    `candidates` are those of the election, as they were when the replacement was made. `leader/withdrawals.py`
+    compares them.
     """
 
     command: bytes
@@ -75,12 +76,6 @@ def reissue(view: View, cmd: ReissueElection, now_us: int) -> Decided:
         raise Denied("InAMeeting", "a meeting's vote is annulled and repeated instead")
     if cmd.roll_version != roll_version(view, cmd.election):
         raise Denied("RollChanged", "the list of voters was changed meanwhile: send the correction again")
-    for question, option, has_withdrawn in cmd.candidates:
-        withdrawal = view.get(t.Withdrawal, cmd.election, question, option)
-        if has_withdrawn != bool(withdrawal and withdrawal.in_force):
-            raise Denied(
-                "OriginalChanged", "a candidate has withdrawn or returned meanwhile: read the correction again"
-            )
     is_running = original.status is not CANCELLED
     ending = cancellation(CancelElection(cmd.election, cmd.organiser, cmd.order)) if is_running else []
     event = ElectionReissued(

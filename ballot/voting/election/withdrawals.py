@@ -1,11 +1,12 @@
 """A candidate withdraws, and a withdrawal is taken back. Both are corrections, and possible until the close.
 
 The ballots keep their form, so those that were cast stay valid. `counting/withdrawal.py` passes over the candidate.
+The leader refuses either if it would expose ballots (`leader/withdrawals.py`).
 """
 
 from typing import Annotated
 
-from msgspec import UNSET, Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from ...ledger.format.entry import Entry
 from .. import orders
@@ -13,6 +14,7 @@ from .. import tables as t
 from ..counting.withdrawal import can_withdraw
 from ..life_cycle import CORRECTABLE
 from ..state import Place, View, clear, put
+from ..versions import Since
 from .book import (
     Changes,
     Decided,
@@ -35,6 +37,7 @@ TOPIC = Topic(
         "UnknownCandidate": (422, "There is no such candidate"),
         "AlreadyWithdrawn": (409, "The candidate has withdrawn already"),
         "NotWithdrawn": (409, "The candidate has not withdrawn"),
+        "WouldExposeBallots": (409, "This would show how somebody voted"),
     },
 )
 _DETAILS = ("question", "option", "casts")
@@ -64,7 +67,10 @@ class WithdrawCandidate(Command, frozen=True):
     since=4,
 )
 class CandidateWithdrawn(OrderedEvent, frozen=True, kw_only=True):
-    """`casts`: so many ballots were cast before."""
+    """`casts`: so many ballots were cast before.
+
+    If the withdrawal was held, `salt` opens its commitment, and `hold_order` repeats the order that signed that.
+    """
 
     election: Id
     eid: Hash
@@ -73,6 +79,8 @@ class CandidateWithdrawn(OrderedEvent, frozen=True, kw_only=True):
     option: Position
     name: Statement
     casts: Count
+    salt: Annotated[Hash | UnsetType, Since(11)] = UNSET
+    hold_order: Annotated[OrderBytes | UnsetType, Since(11)] = UNSET
 
     def act(self, view: View) -> orders.Act:
         return orders.withdrawing(self.question, self.name)
@@ -108,13 +116,25 @@ def _candidate_rows(said: WithdrawCandidate | CandidateWithdrawn | CandidateRein
     return [t.Withdrawal.place(said.election, said.question, said.option)]
 
 
-def _withdrawal(view: View, election: bytes, question: int, option: int) -> t.Withdrawal | None:
+def withdrawal_of(view: View, election: bytes, question: int, option: int) -> t.Withdrawal | None:
     row = view.get(t.Withdrawal, election, question, option)
     return row if row and row.in_force else None
 
 
 def _casts(election: t.Election, withdrawal: t.Withdrawal | None) -> int:
     return election.cast_count - (withdrawal.casts if withdrawal else 0)
+
+
+def require_in_time(election: t.Election, now_us: int) -> None:
+    if election.is_past_closing_time(now_us):
+        raise Violation("CorrectedTooLate", "the deadline has passed", refusal="TooLate")
+
+
+def require_candidate(election: t.Election, number: int, option: int, name: str) -> None:
+    questions = definition_of(election.definition).questions
+    question = questions[number] if number < len(questions) else None
+    if not (question and can_withdraw(question, option) and question.candidates[option] == name):
+        raise Violation("WithdrawnWrongly", "there is no such candidate", refusal="UnknownCandidate")
 
 
 @decision(_candidate_rows)
@@ -129,7 +149,7 @@ def withdraw_candidate(view: View, cmd: WithdrawCandidate, now_us: int) -> Decid
             question=cmd.question,
             option=cmd.option,
             name=cmd.name,
-            casts=_casts(election, _withdrawal(view, cmd.election, cmd.question, cmd.option)),
+            casts=_casts(election, withdrawal_of(view, cmd.election, cmd.question, cmd.option)),
             order=cmd.order or UNSET,
         )
     )
@@ -140,13 +160,10 @@ def a_candidate_withdraws_or_returns_before_the_deadline(
     view: View, event: CandidateWithdrawn | CandidateReinstated, now_us: int
 ) -> None:
     election = election_of(view, event.election)
-    if election.is_past_closing_time(now_us):
-        raise Violation("CorrectedTooLate", "the deadline has passed", refusal="TooLate")
-    questions = definition_of(election.definition).questions
-    question = questions[event.question] if event.question < len(questions) else None
-    if not (question and can_withdraw(question, event.option) and question.candidates[event.option] == event.name):
-        raise Violation("WithdrawnWrongly", "there is no such candidate", refusal="UnknownCandidate")
-    withdrawal = _withdrawal(view, event.election, event.question, event.option)
+    if not (isinstance(event, CandidateWithdrawn) and event.salt):  # A held one came in time.
+        require_in_time(election, now_us)
+    require_candidate(election, event.question, event.option, event.name)
+    withdrawal = withdrawal_of(view, event.election, event.question, event.option)
     if withdrawal and isinstance(event, CandidateWithdrawn):
         raise Violation("WithdrawnWrongly", f"{event.name} has withdrawn already", refusal="AlreadyWithdrawn")
     if not withdrawal and isinstance(event, CandidateReinstated):

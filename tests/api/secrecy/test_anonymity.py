@@ -42,7 +42,7 @@ async def vote(town, voters, election):
         await town.vote(voter, await voter.fetch_election(election))
 
 
-async def test_a_withdrawal_after_one_vote_is_warned_of_before_and_told_to_the_trustee_and_the_minutes(town):
+async def test_a_withdrawal_that_leaves_one_voter_apart_is_warned_of_before_and_told_to_the_trustee(town):
     voters = [await town.voter() for _ in range(6)]
     question = Question("Chair?", "plurality", ["Ada", "Bo", "Cy"], 1)
     election, trustees = await open_mixnet(town, [voter.account.email for voter in voters], [question], n=1)
@@ -52,14 +52,30 @@ async def test_a_withdrawal_after_one_vote_is_warned_of_before_and_told_to_the_t
     assert await warnings(town, election, after="close") == [("turnout", 1, 1)]
     assert await warnings(town, election, after="withdraw", option=2) == [("withdrawal", 1, 1)]
     assert await refusal(town.organiser.secrecy(election, after="withdraw", question=1)) == "UnknownCandidate"
+    assert await refusal(town.organiser.withdraw_candidate(election, 0, "Cy")) == "WouldExposeBallots"
+    await vote(town, voters[1:5], election)
+    assert await warnings(town, election, after="withdraw", option=2) == [("withdrawal", 1, 1)]
     await town.organiser.withdraw_candidate(election, 0, "Cy", mail=False)
     await town.caught_up()
-    assert (await voters[1].view(election))["alike"] == 5
-    await vote(town, voters[1:], election)
+    assert (await voters[5].view(election))["alike"] == 1
+    await vote(town, voters[5:], election)
     results = await count_mixnet(town, election, trustees)
     assert (results["exposed"], results["alone"], causes(results["secrecy"])) == (1, 1, [("withdrawal", 1, 1)])
     shown = _show(await trustees[0].inspect())
     assert "were offered the same candidates" in shown and str(await trustees[0].fingerprint()) in shown
+
+
+@pytest.mark.extended
+async def test_in_a_mixnet_a_held_withdrawal_comes_with_the_close_and_exposes_nobody(town):
+    voters = [await town.voter() for _ in range(6)]
+    question = Question("Chair?", "plurality", ["Ada", "Bo", "Cy"], 1)
+    election, trustees = await open_mixnet(town, [voter.account.email for voter in voters], [question], n=1)
+    await vote(town, voters[:1], election)
+    await town.organiser.hold_withdrawal(election, 0, "Ada")
+    await vote(town, voters[1:], election)
+    results = await count_mixnet(town, election, trustees)
+    assert (results["secrecy"], (await town.organiser.election(election))["withdrawn"]) == ([], [[0]])
+    assert "Ada" not in [seat["name"] for seat in results["decision"][0]["seats"]]
 
 
 async def test_the_one_phone_among_seven_hands_is_told_so(town):

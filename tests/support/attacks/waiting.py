@@ -8,9 +8,10 @@ from tests.support.attacks.corrections import given_up, late, lost
 from tests.world.coded import CLOSES_US
 from tests.world.log import START_US, seal_drafts
 from tests.world.paper import paper_log, waiting_paper_log
-from tests.world.waiting import TimedLog, coded_waiting_log, timed_log, waiting_log
+from tests.world.waiting import TimedLog, coded_waiting_log, holding_log, timed_log, waiting_log
 
 ALLOWED, WITHDRAWN, REINSTATED = "CountAllowed", "CandidateWithdrawn", "CandidateReinstated"
+HELD, DROPPED = "WithdrawalHeld", "WithdrawalDropped"
 
 
 def forged(name, make, at="", log=waiting_log):
@@ -38,6 +39,12 @@ def naming(kind, option):
     return edit(kind, option=option, name=lambda log: log.definition.questions[0].options[option])
 
 
+def publishing_the_dropped_one(log):
+    order = log.drafts[log.find(DROPPED) - 1].public["order"]
+    name = log.definition.questions[0].options[1]
+    return edit(WITHDRAWN, option=1, name=name, salt=b"\1" * 32, hold_order=order)(log)
+
+
 def skipping_to(kind):
     return lambda log: seal_drafts([*waiting_for_ever(log), again(kind, 0)(log)])
 
@@ -53,6 +60,7 @@ def honest():
         "a count that waits for the organiser": waiting_log().records(),
         "a count that starts early": timed.records(),
         "a count that waits, with codes": coded.records(),
+        "withdrawals that were held, with codes": holding_log().records(),
         "paper ballots after a withdrawal and a wait": waiting_paper_log().records(),
         "a count whose time has come": late(by_the_clock(timed), TimedLog.counts_us - START_US),
         "a count without the lost code file": late(unsigned(coded, ALLOWED), CLOSES_US - START_US + PATIENCE_US),
@@ -121,5 +129,20 @@ WAITING_ATTACKS = {
         naming(WITHDRAWN, 2),
         WITHDRAWN,
         coded_waiting_log,
+    ),
+    "a withdrawal is held without the code file": forged(
+        "OrderMissing", lambda log: seal_drafts(unsigned(log, HELD)), HELD, holding_log
+    ),
+    "a held withdrawal is taken back without the code file": forged(
+        "OrderMissing", lambda log: seal_drafts(unsigned(log, DROPPED)), DROPPED, holding_log
+    ),
+    "another candidate is withdrawn than was held": forged(
+        "WithdrawnWrongly", naming(WITHDRAWN, 2), WITHDRAWN, holding_log
+    ),
+    "a held withdrawal is published after it was taken back": forged(
+        "WithdrawnWrongly", publishing_the_dropped_one, WITHDRAWN, holding_log
+    ),
+    "a held withdrawal is left out at the close": forged(
+        "WithdrawnWrongly", without(WITHDRAWN), "ElectionClosed", holding_log
     ),
 }

@@ -53,6 +53,7 @@ EXAMPLES: dict[str, list[bytes]] = {
     "proxy-directions": [ID, ID, ID, u64(1), H32],
     "proxy-instructions": [ID, ID, ID, u64(1), H32],
     "organiser-key": [H32, b"code"],
+    "held-withdrawal": [H32, u32(1), "Zoë".encode()],
     "member": [ID, u32(1205), u32(2), b"Juniors", H32, H32],
     "organiser-order": [ID, u64(2), u64(1_700_000_000_000_000), H32, b"close"],
     "organiser-secret": [H32],

@@ -52,6 +52,8 @@ export class Election {
   withdrawals = [];
   /** @type {{at: number, question: number, option: number}[]} Each entry in which a candidate withdrew or returned. */
   candidacies = [];
+  /** Every withdrawal that was ever held, by its commitment. @type {Map<string, {isInForce: boolean, order: string}>} */
+  holds = new Map();
   /** @type {(import("../seating/decision.mjs").Ruling & {index: number, reason: string, taken_back: string})[]} */
   rulings = [];
   /** @type {Map<number, number>} For the entry of a ruling, the one that took it back. */

@@ -19,6 +19,7 @@ import { ERASING } from "./election/erasing.mjs";
 import { FORKS } from "./election/forks.mjs";
 import { GIVING_UP } from "./election/giving-up.mjs";
 import { GUESTS } from "./election/guests.mjs";
+import { HELD_WITHDRAWALS } from "./election/held-withdrawals.mjs";
 import { CORRECTION_LIST, HISTORY } from "./election/history.mjs";
 import { LISTING } from "./election/listing.mjs";
 import { LOST_CODE_FILE } from "./election/lost-code-file.mjs";
@@ -69,6 +70,7 @@ export const BEFORE_SCHEME = [
   CLOSING,
   CORRECTIONS,
   WITHDRAWALS,
+  HELD_WITHDRAWALS,
   STATEMENTS,
   REISSUING,
   SUCCESSION,

@@ -5,12 +5,14 @@ import { attendanceMessage, fingerprint, isMadeBy, requestMessage, signInMessage
 import {
   addingStatement,
   extending,
+  holding,
   isOrdered,
   noticing,
   ORDER_BYTES,
   opening,
   resuming,
   STARTING,
+  withdrawalCommitment,
   withdrawing,
 } from "../format/orders.mjs";
 import { Refused, sendPatiently } from "./nodes.mjs";
@@ -59,8 +61,13 @@ const CORRECTIONS = {
 };
 
 /** Throws Untrusted unless the organiser signed this correction: one that the log has may be void. */
-export const demandOrdered = (kind, fields, definition) =>
-  demandOrder(definition, fields.get("election"), CORRECTIONS[kind](fields), fields.get("order"));
+export function demandOrdered(kind, fields, definition) {
+  const election = fields.get("election");
+  if (kind !== "withdrawn" || !fields.has("salt"))
+    return demandOrder(definition, election, CORRECTIONS[kind](fields), fields.get("order"));
+  const commitment = withdrawalCommitment(fields.get("salt"), fields.get("question"), fields.get("name"));
+  return demandOrder(definition, election, holding(commitment), fields.get("hold_order"));
+}
 
 async function demandOrder({ organiser_key: key }, election, act, order) {
   const isSigned = order?.length === ORDER_BYTES && (await isOrdered(unhex(key), election, act, order));

@@ -40,6 +40,14 @@ export const resuming = (pause) => act("resume", [pause]);
 export const noticing = (text) => act("notice", [utf8(text)]);
 export const withdrawing = (question, name, undo = false) =>
   act(undo ? "reinstate" : "withdraw", [u32(question), utf8(name)]);
+/**
+ * Returns what the log shows of a held withdrawal. Without the salt, trying each candidate would find her.
+ * @param {Uint8Array} salt @param {number} question @param {string} name
+ */
+export const withdrawalCommitment = (salt, question, name) =>
+  frameHash("held-withdrawal", salt, u32(question), utf8(name));
+/** @param {Uint8Array} commitment */
+export const holding = (commitment, undo = false) => act(undo ? "drop-withdrawal" : "hold-withdrawal", [commitment]);
 export const addingStatement = (question, name, text) => act("statement", [u32(question), utf8(name), utf8(text)]);
 export const givingUp = (reason) => act("give-up", [utf8(reason)]);
 export const annulling = (reason) => act("annul", [utf8(reason)]);

@@ -52,6 +52,8 @@ const ACTS = {
   NoticeShown: ({ event }) => orders.noticing(event.text),
   CandidateWithdrawn: ({ event }) => orders.withdrawing(event.question, event.name),
   CandidateReinstated: ({ event }) => orders.withdrawing(event.question, event.name, true),
+  WithdrawalHeld: ({ event }) => orders.holding(event.commitment),
+  WithdrawalDropped: ({ event }) => orders.holding(event.commitment, true),
   StatementAdded: ({ event }) => orders.addingStatement(event.question, event.name, event.text),
   ElectionResumed: ({ event }) => orders.resuming(event.pause),
   ElectionClosed: () => orders.CLOSING,
@@ -81,6 +83,7 @@ function needsOrder(step, definition) {
   if (kind === "ElectionOpened" || kind === "VoteAnnulled") return !election.meeting?.list.codes.isFileLost;
   if (ENDINGS.includes(kind) && isUnsigned(election)) return false;
   if (kind === "ElectionClosed") return !election.isOver(timeUs);
+  if (step.kind === "CandidateWithdrawn") return !step.event.salt; // Otherwise it had its order when it was held.
   if (kind === "CountAllowed") return timeUs < (definition.counts_us || BigInt(election.closesUs) + PATIENCE_US);
   if (kind === "ElectionCancelled" && election.isPaused) return false;
   if (kind === "ElectionCancelled") return !state.recoveredUs || timeUs > state.recoveredUs + AFTER_RECOVERY_US;

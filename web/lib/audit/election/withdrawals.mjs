@@ -17,7 +17,8 @@ const withdrawalOf = ({ event, election }) =>
 /** @param {Candidacy} step */
 function aCandidateWithdrawsOrReturnsBeforeTheDeadline(step) {
   const { kind, timeUs, event, election } = step;
-  ensure(!election.isOver(timeUs), "ballots", "CorrectedTooLate", "the deadline has passed");
+  const wasHeld = step.kind === "CandidateWithdrawn" && step.event.salt;
+  ensure(wasHeld || !election.isOver(timeUs), "ballots", "CorrectedTooLate", "the deadline has passed");
   const question = definitionOf(election).questions[event.question];
   const isKnown = question && canWithdraw(question, event.option) && question.candidates[event.option] === event.name;
   ensure(isKnown, "ballots", "WithdrawnWrongly", "there is no such candidate");
