@@ -18,7 +18,10 @@ const ACTS = {
   "back-to-draft": () => orders.REDRAFTING,
   deadline: ({ closes_at: time }) => orders.extending(BigInt(Date.parse(time)) * 1000n),
   notice: ({ text }) => orders.noticing(tidy(text)),
-  withdraw: ({ question, name, undo }) => orders.withdrawing(question, name, undo),
+  withdraw: ({ question, name, undo, hold, salt }) =>
+    hold
+      ? orders.holding(orders.withdrawalCommitment(unbase64url(salt), question, name), undo)
+      : orders.withdrawing(question, name, undo),
   statement: ({ question, name, text }) => orders.addingStatement(question, name, tidy(text)),
   resume: (_, { pause }) => orders.resuming(unbase64url(pause.hash)),
   close: () => orders.CLOSING,

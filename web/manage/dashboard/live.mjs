@@ -29,12 +29,21 @@ import { Deadline } from "./deadline.mjs";
 import { figures } from "./figures.mjs";
 import { pausePanel } from "./pause.mjs";
 import { Reminders } from "./reminders.mjs";
+import { heldNotice } from "./withdrawals.mjs";
 
 /** @typedef {import("#api").Schemas["ElectionView"]} Election */
 
 /** No event tells what a colleague has corrected, or done toward the count. */
 const CORRECTED = ["opens_at", "closes_at", "notice", "withdrawn", "statements", "corrections", "audience"];
-const POLLED = [...CORRECTED, "awaits_paper", "count_waits_for", "after_restore", "pause", "backup_until"];
+const POLLED = [
+  ...CORRECTED,
+  "held_withdrawals",
+  "awaits_paper",
+  "count_waits_for",
+  "after_restore",
+  "pause",
+  "backup_until",
+];
 
 /** @param {Election} election */
 const waitsForTrustees = ({ status, trustees, count_waits_for: reason }) =>
@@ -142,6 +151,7 @@ export class Screen extends Component {
     return html`<div class="dashboard">
       ${screenTitle(desk, t(`live.${phaseOf(election)}`))} ${restoreNotice(election)}
       ${lostKeys(election)} ${waitsForTrustees(election) ? this.#trustees() : nothing} ${this.corrections.outcome()}
+      ${heldNotice(election)}
       ${this.#ordered && isRunning(election) ? this.mail.outcomeNotice(this.#ordered) : nothing} ${desk.problems()}
       ${pausePanel(desk, this.mail, () => this.deadline.dialog.open())}
       <div class="with-side">

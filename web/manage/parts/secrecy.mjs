@@ -16,7 +16,7 @@ const MAX_NAMED_CLASSES = 10;
 /**
  * Throws Refused, NoAnswer.
  * @param {{id: string}} vote
- * @param {{after?: "close" | "hands" | "withdraw", question?: number, option?: number}} [action]
+ * @param {{after?: "close" | "hands"}} [action]
  * @returns {Promise<Warning[]>}
  */
 export async function readSecrecy({ id }, action = {}) {

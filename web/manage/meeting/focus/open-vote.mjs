@@ -4,7 +4,7 @@
 import { progress } from "../../../ui/components.mjs";
 import { parts, t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { Withdrawals } from "../../dashboard/withdrawals.mjs";
+import { heldNotice, Withdrawals } from "../../dashboard/withdrawals.mjs";
 import { hasEverybodyVoted } from "../../parts/next.mjs";
 import { readSecrecy, secrecyLine } from "../../parts/secrecy.mjs";
 import { hasQuorumRule, Quorums } from "../../roll/quorum.mjs";
@@ -72,7 +72,7 @@ export class OpenVote {
       tag: { text: t("chair.running"), kind: "good" },
       body: html`${ballotView(vote, { hasFacts: false })} ${progress({ label, value: voted, max: vote.roll_size })}
         ${this.quorums?.view()} ${hands.view(this.closing.button(vote, true))}`,
-      warnings: [this.meetingQuorum.running(vote), uncast, this.unfinished.warning(turnout), secrecy],
+      warnings: [this.meetingQuorum.running(vote), uncast, this.unfinished.warning(turnout), secrecy, heldNotice(vote)],
       tools: [desk.meeting?.code_file_lost_at ? nothing : this.withdrawals.view(), annulling.view(vote, [])],
       buttons: desk.isObserver ? nothing : [this.closing.button(vote, false), this.closing.dialog(voted)],
     };
