@@ -138,7 +138,6 @@ class Association:
     async def members_vote_online_and_a_candidate_withdraws(self):
         emails = [MENDED, NEWCOMER[1], *(email for _, email in ONLINE)]
         await crowd.votes(self.stage, self.id, [crowd.by_mail(self.stage, email) for email in emails], [BALLOT] * 4)
-        await self.organiser.withdraw_candidate(unb64(self.id), 1, "Dirk")
         async with self.browser_of(FAMILY, f"/vote/#{self.id}", "phone") as page:
             await press(page, "Anna Weber")
             await says(page, "Haushalt.pdf")
@@ -147,6 +146,7 @@ class Association:
             await press(page, de("vote.review"))
             await press(page, de("vote.cast"))
             await says(page, de("vote.recorded"))
+        await self.organiser.withdraw_candidate(unb64(self.id), 1, "Dirk")
 
     async def five_hand_in_paper_and_one_of_them_tries_online(self, page):
         await self.go(page, "paper")

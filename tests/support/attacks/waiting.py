@@ -6,7 +6,7 @@ from ballot.voting.election.giving_up import PATIENCE_US
 from tests.support.attacks.base import Attack, again, edit, insert, redrafted, sealed_oddly, without
 from tests.support.attacks.corrections import given_up, late, lost
 from tests.world.coded import CLOSES_US
-from tests.world.log import START_US, seal_drafts
+from tests.world.log import START_US, STEP_US, seal_drafts
 from tests.world.paper import paper_log, waiting_paper_log
 from tests.world.waiting import TimedLog, coded_waiting_log, holding_log, timed_log, waiting_log
 
@@ -43,6 +43,11 @@ def publishing_the_dropped_one(log):
     order = log.drafts[log.find(DROPPED) - 1].public["order"]
     name = log.definition.questions[0].options[1]
     return edit(WITHDRAWN, option=1, name=name, salt=b"\1" * 32, hold_order=order)(log)
+
+
+def closing_while_held(log):
+    *before, _publication, close = until(log, "ElectionClosed")
+    return seal_drafts([*before, close.but(claims_until_us=close.public["claims_until_us"] - STEP_US)])
 
 
 def skipping_to(kind):
@@ -143,6 +148,6 @@ WAITING_ATTACKS = {
         "WithdrawnWrongly", publishing_the_dropped_one, WITHDRAWN, holding_log
     ),
     "a held withdrawal is left out at the close": forged(
-        "WithdrawnWrongly", without(WITHDRAWN), "ElectionClosed", holding_log
+        "WithdrawnWrongly", closing_while_held, "ElectionClosed", holding_log
     ),
 }
