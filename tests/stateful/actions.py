@@ -383,6 +383,14 @@ async def withdraw_candidate(club: Club, by, age, name):
     await Organiser(club.organiser(by).api).withdraw_candidate(club.vote, 0, name, undo=undo)
 
 
+@action(by=turns, age=ages, name=st.sampled_from(CHAIR["options"][:2]))
+async def hold_withdrawal(club: Club, by, age, name):
+    """Or takes the withdrawal back, if the page shows that it is held."""
+    organiser = Organiser(club.organiser(by).api)
+    is_held = any(hold["name"] == name for hold in club.tab(age).vote["held_withdrawals"])
+    await (organiser.drop_withdrawal if is_held else organiser.hold_withdrawal)(club.vote, 0, name)
+
+
 @action(3, may_race=False)
 async def copy_for_next_year(club: Club):
     if club.is_meeting or club.tab(0).election["status"] != "tallied":

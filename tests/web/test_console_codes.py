@@ -99,11 +99,11 @@ async def test_with_codes_alone_no_request_names_a_member_and_a_deputy_goes_on_w
     assert not [request for request in sent if any(word in request.lower() for word in ("quist", "oxbridge", "quay"))]
 
 
-async def make_codes_for_the_list(page):
+async def make_codes_for_the_list(page, members=LIST):
     await choose_way(page, "code")
     await page.wait_for_selector("text=This list is read on this computer")
     assert await flaws(page) == []
-    await send_list(page, in_groups(LIST))
+    await send_list(page, in_groups(members))
     await page.wait_for_selector("#again")
     assert await flaws(page) == []
     file = await make_file(page)
@@ -167,6 +167,34 @@ async def show_a_notice_and_close(page):
     await page.click("#open-deadline-action")
     await page.click("#deadline-action >> text=Close the vote now")
     await page.click("dialog[open] button.main")
+
+
+@pytest.mark.extended
+async def test_the_console_signs_a_hold_and_the_booth_believes_its_publication(club, console):
+    name = await drafted(club)
+    async with console.at(f"{name}/voters") as sue:
+        page = sue.page
+        await make_codes_for_the_list(page, LIST.replace(";0,5", ";1,5"))  # With one weight, five votes are enough.
+        await open_and_print_the_letters(page)
+        first, *others = (await links(page)).values()
+        await vote(club.town, name, first)
+        await sue.show(f"{name}/live")
+        steps = [("Banana", "attached"), ("Withdrawal held: Banana", "detached"), ("Cherry", "attached")]
+        for label, notice_state in steps:
+            await page.click("#open-correct")
+            await page.get_by_label("A candidate withdraws").check()
+            await page.select_option("#candidate", label=label)
+            await page.click("#correct [type=submit]")
+            await page.click("#confirmation button.main")
+            await page.wait_for_selector(".notice >> text=Withdrawal held", state=notice_state)
+    for link in others[:4]:
+        await vote(club.town, name, link)
+    await club.town.settled()
+    view = await club.town.organiser.election(unb64(name))
+    assert (view["cast"], view["withdrawn"], view["held_withdrawals"]) == (5, [[2]], [])
+    async with club.at(others[4], "phone") as booth:
+        await booth.wait_for_selector("text=Withdrawn, and cannot be elected: Cherry")
+        assert await booth.locator("#question-0 .rank").count() == 2
 
 
 def links_without(links, name):

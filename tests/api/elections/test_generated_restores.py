@@ -136,7 +136,9 @@ class Club:
 
     async def withdraw(self):
         if standing := sorted(set(WITHDRAWING) - self.facts.withdrawn):
-            await self.organiser.withdraw_candidate(self.election, 0, standing[0])
+            if refused := await refusal(self.organiser.withdraw_candidate(self.election, 0, standing[0])):
+                assert refused == "WouldExposeBallots"
+                await self.organiser.hold_withdrawal(self.election, 0, standing[0])
             self.facts.withdrawn.add(standing[0])
 
     # -- the members
@@ -232,6 +234,8 @@ class Club:
     async def count(self):
         await wait_a_day(self.town)
         await self.organiser.close(self.election)
+        [withdrawn] = (await self.organiser.election(self.election))["withdrawn"]
+        assert {QUESTION.options[option] for option in withdrawn} == self.facts.withdrawn
         await self.organiser.start_count(self.election)
         if self.facts.paper:
             await self.organiser.enter_paper_ballots(self.election, list(map(self.batch, sorted(self.facts.paper))))
