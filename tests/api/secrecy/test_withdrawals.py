@@ -153,6 +153,23 @@ async def test_five_ballots_of_one_weight_do_not_hide_the_only_one_of_another(to
 
 
 @pytest.mark.extended
+async def test_a_runoff_that_a_held_withdrawal_would_settle_is_not_cancelled_for_a_correction(town):
+    question = msgspec.to_builtins(CHAIR) | {"rules": {"ties": "open"}}
+    first, voters = await opened(town, 6, questions=[question])
+    await vote(town, voters[:1], first)
+    await vote(town, voters[1:2], first, FOR_ADA)
+    await town.organiser.close(first)
+    assert await elected(town, first) == []
+    await town.organiser.open(runoff := unb64((await post(town, first, "second-round", {}))["id"]))
+    await vote(town, voters[:1], runoff, (1,))
+    await town.organiser.hold_withdrawal(runoff, 0, "Cy")
+    assert await refusal(post(town, runoff, "reissue", {})) == "CannotReissue"
+    await town.organiser.close(runoff)
+    await town.organiser.wait_for(runoff, ["tallied"], PATIENCE_S)
+    assert "Cy" not in await elected(town, first)
+
+
+@pytest.mark.extended
 async def test_in_a_meeting_a_held_withdrawal_reaches_the_repeat_and_the_count(town):
     chair, members = await called(town, 6)
     question = {"text": "Chair?", "method": "plurality", "options": ["Ada", "Bo", "Di", "Cy"], "max_choices": 1}
