@@ -47,6 +47,8 @@ export const KINDS = {
   ForkRecorded: { lost_header: blob, lost_proof: list(hash), lost_note: blob, kept_header: blob, kept_proof: list(hash), kept_note: blob },
   ElectionGivenUp: { order: optional(bytes(112)), election: id, eid: hash, by: blob, missing: list(pair(positive, rsa3072)), reason: statement },
   GuestMarked: { election: id, voter: id, guest: truth },
+  WithdrawalDropped: { order: optional(bytes(112)), election: id, eid: hash, by: blob, commitment: hash },
+  WithdrawalHeld: { order: optional(bytes(112)), election: id, eid: hash, by: blob, commitment: hash },
   ContestsDirected: { election: id, by: blob, voter: id, holder: id, digest: hash, withdrawn: truth, signer: optional(hash), signature: optional(bytes(64)) },
   HolderInstructed: { election: id, by: blob, voter: id, holder: id, digest: hash, signer: optional(hash), signature: optional(bytes(64)) },
   ProxyDirected: { election: id, by: blob, voter: id, holder: id, digest: hash, signer: optional(hash), signature: optional(bytes(64)) },
@@ -125,7 +127,7 @@ export const KINDS = {
   UnopposedDeclared: { election: id, meeting: id, by: blob },
   CodesGiven: { order: optional(bytes(112)), election: id, eid: bytesUpTo(32), keys: list(pair(id, hash)), replaced: count, meeting_key: optional(hash), meeting_order: optional(bytes(112)) },
   CandidateReinstated: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: count },
-  CandidateWithdrawn: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: count },
+  CandidateWithdrawn: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: count, salt: optional(hash), hold_order: optional(bytes(112)) },
   BallotsPublished: { election: id, eid: hash, epoch: optional(uint32), chunk: count, end: optional(truth), last: truth, ballots: list(blob) },
   BoardAttested: { election: id, eid: hash, board: count, node: positive, agrees: truth, digest: hash, signature: rsa3072 },
   BoardRejected: { election: id, eid: hash, board: count },
@@ -191,6 +193,8 @@ export const LIFE_CYCLE = {
   ExclusionChanged: when(["draft"], "ballots", "ChangedAfterFreeze"),
   ElectionGivenUp: when(["closed", "published"], "ballots", "GivenUpWrongly"),
   GuestMarked: when(["draft"], "ballots", "OutsideMeeting"),
+  WithdrawalDropped: when(["open"], "ballots", "CorrectedTooLate"),
+  WithdrawalHeld: when(["open"], "ballots", "CorrectedTooLate"),
   ContestsDirected: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   HolderInstructed: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   ProxyDirected: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
@@ -330,7 +334,7 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "SittingCalled", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "WithdrawalDropped", "WithdrawalHeld", "ContestsDirected", "HolderInstructed", "ProxyDirected", "AttendanceChanged", "HolderNamed", "HolderReleased", "ElectionResumed", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "SittingCalled", "StatementAdded", "ElectionPassedOn", "TellersChanged", "UnopposedDeclared", "CandidateReinstated", "CandidateWithdrawn"];
 
 /**
  * What an entry of these kinds records if it has a private part.
