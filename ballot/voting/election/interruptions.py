@@ -1,7 +1,7 @@
 """Notes which elections a restore from a backup has cancelled, or made drafts again. `pausing.py` notes its pauses.
 
 The cause is the optional field `restored` of the usual events, so the audits of earlier versions pass such a log. It
-changes no rule, and only decides what pages, mails and minutes say.
+decides what pages, mails and minutes say. The only rule that reads it is in `ordering.py`.
 """
 
 from typing import Literal

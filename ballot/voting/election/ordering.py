@@ -11,6 +11,7 @@ from .. import orders
 from .. import tables as t
 from ..definitions.definition import Definition
 from ..state import Plus, View, put
+from . import nodes
 from .book import Changes, Violation, change, definition_of, election_of, rule
 from .closing import ElectionCancelled, ElectionClosed
 from .count_gate import CountAllowed
@@ -18,6 +19,7 @@ from .giving_up import PATIENCE_US, ElectionGivenUp
 from .lost_code_file import goes_on_without_order
 from .messages import Event, OrderedEvent
 from .opening import ElectionOpened
+from .pausing import recovered_at
 from .roll import VotersAdded
 from .topic import Topic
 from .voting_codes import CodesGiven
@@ -98,12 +100,24 @@ def _needs_order(view: View, event: AnyOrderedEvent, definition: Definition, now
             return now_us < (election.counts_us or election.closes_us + PATIENCE_US)
         case ElectionCancelled() if election.is_paused:
             return False
+        case ElectionCancelled(restored=True) if _awaits_settling(view, election):
+            return False
         case ElectionCancelled():
             members = view.get(t.Members, t.IN_FORCE)
             return not (members and members.recovered_us and now_us <= members.recovered_us + AFTER_RECOVERY_US)
         case ElectionGivenUp():
             return now_us < election.closes_us + ABANDONED_US
     return True
+
+
+def _awaits_settling(view: View, election: t.Election) -> bool:
+    """Tells whether a node that is still alone has yet to settle this election after its recovery.
+
+    That may take longer than `AFTER_RECOVERY_US` if it was interrupted. A lone node gains nothing by this exception,
+    because it can record another recovery at any time.
+    """
+    is_interrupted = recovered_at(view) > max(election.opened_at, election.resumed_at)
+    return is_interrupted and len(nodes.members(view)) == 1
 
 
 def _why_needed(definition: Definition) -> str:

@@ -102,13 +102,13 @@ def abandoned() -> Drafts:
     return given_up(lost(until("PrivateErased"), 1, 3))
 
 
-def cancelled_after_recovery(late_us: int) -> list[Record]:
+def cancelled_after_recovery(late_us: int, **fields: bool) -> list[Record]:
     """Only node 1 is left, and signs from then on."""
     log, size = Log(running()), len(running())
     log.term = 2
     log.append(RECOVERED, plan(members(), 1, last=size, committed=size, checkpoint=0, evidence=b"").to_fields())
     log.late_us = late_us
-    log.add(then(running(), "ElectionCancelled")[-1])
+    log.add(then(running(), "ElectionCancelled", **fields)[-1])
     entries: list[Record] = [EntryRecord(entry.header, entry.public) for entry in log.entries]
     return [*entries, CheckpointRecord(log.note(signers=[1])), EndRecord(len(entries), len(entries))]
 
@@ -130,6 +130,7 @@ def honest() -> dict[str, list[Record]]:
         "closed on time without the code file": closed_on_time(),
         "given up after a year without the code file": late(abandoned(), ABANDONED_US + 3 * DAY_US),
         "cancelled after a recovery without the code file": cancelled_after_recovery(0),
+        "cancelled late by the recovered node itself": cancelled_after_recovery(AFTER_RECOVERY_US, restored=True),
     }
 
 
@@ -202,6 +203,9 @@ CODE_ATTACKS: dict[str, Attack] = {
     ),
     "it is cancelled without an order long after a recovery": Attack(
         "OrderMissing", lambda _: cancelled_after_recovery(AFTER_RECOVERY_US), "ElectionCancelled"
+    ),
+    "a restore that never happened cancels it without an order": forged(
+        "OrderMissing", "ElectionCancelled", lambda: then(running(), "ElectionCancelled", restored=True)
     ),
     "it is given up without an order": forged("OrderMissing", "ElectionGivenUp", abandoned),
     "an order to close is used to cancel": forged(

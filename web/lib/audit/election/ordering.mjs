@@ -74,6 +74,12 @@ const ACTS = {
 /** @param {Ordered} step */
 const codesIn = (step) => (step.kind === "VotersAdded" || step.kind === "CodesGiven" ? keysIn(step).length : 0);
 
+/** Tells whether a node that is still alone cancels an election that its recovery interrupted. @param {Ordered} step */
+function awaitsSettling({ state, event, election }) {
+  const isInterrupted = state.recoveredAt > Math.max(election.openedAt, election.resumedAt);
+  return "restored" in event && event.restored === true && isInterrupted && state.members?.nodes.length === 1;
+}
+
 /** @param {Ordered} step @param {Definition} definition */
 function needsOrder(step, definition) {
   const { state, kind, timeUs, election } = step;
@@ -83,6 +89,7 @@ function needsOrder(step, definition) {
   if (kind === "ElectionClosed") return !election.isOver(timeUs);
   if (kind === "CountAllowed") return timeUs < (definition.counts_us || BigInt(election.closesUs) + PATIENCE_US);
   if (kind === "ElectionCancelled" && election.isPaused) return false;
+  if (kind === "ElectionCancelled" && awaitsSettling(step)) return false;
   if (kind === "ElectionCancelled") return !state.recoveredUs || timeUs > state.recoveredUs + AFTER_RECOVERY_US;
   if (kind === "ElectionGivenUp") return timeUs < BigInt(election.closesUs) + ABANDONED_US;
   return true;
