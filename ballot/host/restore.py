@@ -7,30 +7,21 @@ import asyncio
 import os
 import shutil
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import IO
 
 import msgspec
-import psycopg
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from psycopg import AsyncConnection
 
 from ..keys.certificates import pem
 from ..ledger.format.entry import Entry, EntryError
 from ..node.config import Settings
-from ..node.interrupted import settle_elections
-from ..node.recover import (
-    describe_loss,
-    describe_second_steps,
-    end_api_keys,
-    rebuild_restored,
-    recover,
-    recoveries_to_accept,
-    warn_of_loss,
-    without_duties,
-)
+from ..node.recover import Forecast, describe_loss, recover, recoveries_to_accept
+from ..node.settling import finish_recovery
 from ..projections.accounts.people import addresses_of
 from ..projections.db.private import PrivateReader
 from ..projections.db.rows import column
@@ -65,9 +56,16 @@ def require_room(folder: HostFolder) -> None:
 def rehearse(file: IO[bytes], key: str) -> BackupHead:
     """Restores into a temporary folder, which serves nobody and is deleted. Raises what `restore` does."""
     heads: list[BackupHead] = []
+
+    def confirm(head: BackupHead, forecast: Forecast) -> bool:
+        if forecast.loss:
+            raise HostError(describe_loss(forecast.loss))
+        heads.append(head)
+        return True
+
     # /tmp may be in memory, which a database could fill.
     with tempfile.TemporaryDirectory(prefix="ballot-", dir=os.environ.get("TMPDIR", "/var/tmp")) as scratch:
-        restore(HostFolder(Path(scratch)), file, key, heads.append, is_rehearsal=True)
+        restore(HostFolder(Path(scratch)), file, key, confirm, is_rehearsal=True)
     return heads[0]
 
 
@@ -75,20 +73,21 @@ def restore(
     folder: HostFolder,
     file: IO[bytes],
     key: str,
-    confirm: Callable[[BackupHead], None],
+    confirm: Callable[[BackupHead, Forecast], bool],
     *,
     is_rehearsal: bool = False,
-    pause: bool = False,
+    pause: bool = True,
 ) -> list[str]:
-    """Returns what happened, in sentences. `confirm` raises to leave all as it is. Raises HostError, and what `recover`
-    does. After an error, the folder is of use only to another restore.
+    """Returns what happened, in sentences. Raises HostError, and what `recover` does.
+
+    If `confirm` returns False, the folder is left as it was. After any other error, it is of use only to another
+    restore.
     """
     require_room(folder)
     folder.make()
     with tempfile.TemporaryFile(dir=folder.path) as dump:
         head = open_backup(file, key, dump)
-        confirm(head)
-        _begin(folder)
+        earlier_files = _begin(folder)
         head.belongings.write_keys(folder)
         # The old key would admit access tokens of logins that were ended after the backup, until they expire.
         replace_file(folder.token_key, pem(Ed25519PrivateKey.generate()))
@@ -102,29 +101,58 @@ def restore(
             others = {one.node: (one.name, config.peer_port) for one in head.belongings.config.hosts}
             others.pop(config.node, None)
             settings = replace(servers.node.settings, peers=others)
-            recovery, said = asyncio.run(_go_on(settings, is_rehearsal=is_rehearsal, pause=pause))
-            if accepted := recoveries_to_accept(settings, recovery):
-                config = msgspec.structs.replace(config, accept_recovery=accepted)
-                said.append("The pages accept this recovery. Make any pages in one file again, with --accept-recovery.")
-            said += _advice_for_cluster(head.belongings.config)
-            said += asyncio.run(_what_may_be_back(settings))
-            with psycopg.connect(settings.dsn) as connection:
-                # The first admin gets no roles again that were withdrawn.
-                if connection.execute(_EVER_HAD_A_ROLE, (settings.vault().address_tag(config.admin),)).fetchone():
-                    replace_file(folder.welcomed, config.admin.encode())
-    folder.save(config)
+            recovery = _recover(settings, partial(confirm, head), force=is_rehearsal, pause=pause)
+            report = asyncio.run(_finish(folder, head, settings, recovery)) if recovery else []
+            accepted = recoveries_to_accept(settings, recovery) if recovery else ""
+    if recovery is None:
+        _remove(set(folder.path.iterdir()) - earlier_files)
+        raise HostError("not restored: nothing was changed")
+    folder.save(msgspec.structs.replace(config, accept_recovery=accepted or config.accept_recovery))
     folder.restoring.unlink()
-    return said
+    return report
 
 
-def _begin(folder: HostFolder) -> None:
-    """Clears what an interrupted restore left, which has never served anybody."""
+def _begin(folder: HostFolder) -> set[Path]:
+    """Clears what an interrupted restore left, which has never served anybody. Returns the files that stay."""
     if is_running(folder):
         raise HostError(f"another restore into {folder.path} is running: wait for it")
-    require_room(folder)  # Another one may have finished while this one was asking.
+    require_room(folder)  # Another one may have finished while this one was reading its backup.
+    _remove([folder.keys, *folder.path.glob("node[0-9]*")])
+    earlier_files = set(folder.path.iterdir())
     folder.restoring.touch()
-    for left in (folder.keys, *folder.path.glob("node[0-9]*")):
-        shutil.rmtree(left, ignore_errors=True)
+    return earlier_files
+
+
+def _remove(paths: Iterable[Path]) -> None:
+    for path in paths:
+        if path.is_dir():
+            shutil.rmtree(path)
+        else:
+            path.unlink(missing_ok=True)
+
+
+def _recover(settings: Settings, confirm: Callable[[Forecast], bool], *, force: bool, pause: bool) -> Entry | None:
+    try:
+        return asyncio.run(recover(settings, force=force, confirm=confirm, restored=True, pause=pause))
+    except EntryError as error:
+        raise HostError(f"the log in this backup is damaged, so try an earlier backup ({error})") from error
+
+
+async def _finish(folder: HostFolder, head: BackupHead, settings: Settings, recovery: Entry) -> list[str]:
+    """Settles the elections, and returns what the operator is told."""
+    config = head.belongings.config
+    report = [
+        f"Entry {recovery.index} of the log says for ever that what came after the backup is lost.",
+        f"Publish its hash, by which voters' and observers' programs accept that: {recovery.hash.hex()}",
+        *await finish_recovery(settings),
+    ]
+    if recoveries_to_accept(settings, recovery):
+        report.append("The pages accept this recovery. Make any pages in one file again, with --accept-recovery.")
+    async with await AsyncConnection.connect(settings.dsn, autocommit=True) as connection:
+        # The first admin gets no roles again that were withdrawn.
+        if await column(connection, _EVER_HAD_A_ROLE, (settings.vault().address_tag(config.admin),)):
+            replace_file(folder.welcomed, config.admin.encode())
+    return [*report, *_advice_for_cluster(config), *await _what_may_be_back(settings)]
 
 
 def _advice_for_cluster(config: HostConfig) -> list[str]:
@@ -155,24 +183,4 @@ async def _what_may_be_back(settings: Settings) -> list[str]:
         users = {user for ids in committees for user in ids_in(ids)}
         if seated := await addresses_of(connection, PrivateReader(settings.vault()), users):
             said.append(f"  on the committee of an unfinished election: {', '.join(seated)}")
-    return [*said, *await describe_second_steps(settings), *TO_REDO]
-
-
-async def _go_on(settings: Settings, *, is_rehearsal: bool, pause: bool = False) -> tuple[Entry, list[str]]:
-    """Recovers, and settles the elections. Returns the recovery's entry, and what the operator is told."""
-    try:
-        entry = await recover(settings, force=is_rehearsal, confirm=lambda plan: True, restored=True)
-        loss = await rebuild_restored(settings)
-    except EntryError as error:
-        raise HostError(f"the log in this backup is damaged, so try an earlier backup ({error})") from error
-    if loss and is_rehearsal:
-        raise HostError(describe_loss(loss))
-    assert entry is not None
-    said = [
-        f"Entry {entry.index} of the log says for ever that what came after the backup is lost.",
-        f"Publish its hash, by which voters' and observers' programs accept that: {entry.hash.hex()}",
-    ]
-    async with without_duties(settings, entry.index):
-        said.append(await end_api_keys(settings))
-        said += await settle_elections(settings, pause=pause)
-    return entry, [*said, *warn_of_loss(loss)]
+    return [*said, *TO_REDO]

@@ -1,61 +1,113 @@
 """Settles the elections that may have gone on after a backup, so that nobody gets two votes.
 
 A credential is a blind signature, so one that was issued after the backup stays valid, and nothing here knows of it.
-Its voter could get a second one. So such an election is paused, if the operator asks for that and it can go on safely.
-Otherwise it is cancelled, and repeated by the code that an organiser's request runs. The repeat stays a draft, and gets
-new keys when it opens.
+Its voter could get a second one. So such an election is paused. If it cannot go on safely, or the operator asks for it,
+it is cancelled, and repeated by the code that an organiser's request runs. The repeat stays a draft, and gets new keys
+when it opens. For a surviving node, its own log is the backup.
 
 Nothing here sends mail or needs Redis, because a rehearsal runs it too. The node mails everybody when it starts.
 """
 
 import secrets
-from contextlib import closing, suppress
+from contextlib import suppress
+from functools import partial
+from hashlib import sha256
 from itertools import takewhile
 
+from ..http.actions.copying import IdSource
 from ..http.actions.motions import repeat_cancelled
 from ..http.actions.reissuing import needs_no_repeat, reissue_as_draft
 from ..http.plumbing.problems import Refused
 from ..http.services import Services
 from ..http.signin.permissions import known_election
 from ..ledger.clock import system_time_us
-from ..projections.db.rows import column, select
+from ..ledger.format.entry import Entry
+from ..projections.db.rows import Connection, column, fetch, select
 from ..projections.elections import corrections
 from ..projections.elections.queries import ElectionRow
 from ..projections.mail import mail_views
 from ..projections.scheme import node_scheme
 from ..voting import commands as c
+from ..voting import tables as t
 from ..voting.election.mail import CANCELLATION
+from ..voting.election.pausing import obstacle_to_pause
 from ..voting.life_cycle import CANCELLED, DRAFT, OPEN, SCHEDULED, UNCOUNTED, Status
 from ..voting.scheme import DEFAULT_SCHEME
-from .compose import make_deps
-from .config import Settings
-from .operator import record
 
 ID_BYTES = 16
 _ELECTIONS = "select election, scheme, status from elections order by drafted_at"
 _UNUSED_PROXIES = "select voter from proxies where election = %b and holder is not null and used_by is null"
 
 
-async def settle_elections(settings: Settings, *, pause: bool) -> list[str]:
-    """Returns what became of each, for the operator. The ledger must run without its duties.
+async def foresee_elections(services: Services, now_us: int, *, pause: bool) -> list[str]:
+    """Says what `settle_elections` would do to each election. It only reads the tables."""
+    forecast = []
+    for election in await services.ask(_endangered):
+        row = await services.ask(known_election, election)
+        title = (await services.ask(services.draft, row)).title
+        forecast.append(f'"{title}" {await _foreseen_fate(services, row, now_us, pause=pause)}')
+    if await services.ask(_has_unapplied_changes):
+        forecast.append(
+            "This node's last entries open or close an election, and are not in its tables yet. That election may be "
+            "missing here, or be CANCELLED although it is listed otherwise."
+        )
+    return forecast or ["No election has to be paused or cancelled."]
 
-    Raises OperatorError or Unavailable if an election cannot be stopped.
+
+async def _foreseen_fate(services: Services, row: ElectionRow, now_us: int, *, pause: bool) -> str:
+    command = await _stopping_command(services, row)
+    if command is None:
+        return "will stay paused." if row.is_paused else "will go on: nobody can have voted in it after the backup."
+    if isinstance(command, c.TakeOpeningBack):
+        return "will be a draft again, because it has not begun."
+    if row.status is not OPEN:
+        return f"will be CANCELLED, because {_danger(row)}."
+    if not pause:
+        return f"will be CANCELLED, with its ballots ({row.cast_count})."
+    if obstacle := await services.ask(_obstacle_to_pause, row.election, now_us):
+        return f"will be CANCELLED, with its ballots ({row.cast_count}). It cannot be paused: {obstacle}."
+    return f"will be paused, and keep its ballots ({row.cast_count})."
+
+
+async def _obstacle_to_pause(connection: Connection, election: bytes, now_us: int) -> str:
+    query = """
+        select election, coalesce(nullif(scheme, ''), %s) as scheme, definition, coalesce(meeting, '') as meeting,
+               coalesce(closes_us, 0) as closes_us
+        from elections where election = %b"""
+    [row] = await fetch(connection, t.Election, query, (DEFAULT_SCHEME, election))
+    return obstacle_to_pause(row, now_us)
+
+
+async def _has_unapplied_changes(connection: Connection) -> bool:
+    query = """
+        select index from ledger_entry
+        where index > (select index from ledger_applied) and kind in ('ElectionOpened', 'ElectionClosed')"""
+    return bool(await column(connection, query))
+
+
+async def settle_elections(services: Services, recovery: Entry, *, pause: bool) -> list[str]:
+    """Returns what became of each, for the operator. Called again, it goes on where it stopped.
+
+    The ledger must run without its duties. Raises Refused or Unavailable if an election cannot be stopped.
     """
-    deps = make_deps(settings)
-    with closing(deps.ledger):
-        async with deps.db:
-            services = Services(deps)
-            endangered = [
-                election
-                for election, scheme, status in await services.ask(select, _ELECTIONS)
-                if Status(status) in node_scheme(scheme or DEFAULT_SCHEME).endangered_by_restore
-            ]
-            obstacles = {election: await _stop(settings, services, election, pause=pause) for election in endangered}
-            report = [await _follow_up(services, election, obstacles[election]) for election in endangered]
-            return report + await _warn_of_lost_paper(services)
+    query = "select election from interruptions where made_at > %s order by made_at"
+    obstacles = dict.fromkeys(await services.ask(column, query, (recovery.index,)), "")
+    for election in await services.ask(_endangered):
+        if election not in obstacles:
+            obstacles[election] = await _stop(services, election, pause=pause)
+    report = [await _follow_up(services, recovery, election, obstacle) for election, obstacle in obstacles.items()]
+    return report + await _warn_of_lost_paper(services)
 
 
-async def _stop(settings: Settings, services: Services, election: bytes, *, pause: bool) -> str:
+async def _endangered(connection: Connection) -> list[bytes]:
+    return [
+        election
+        for election, scheme, status in await select(connection, _ELECTIONS)
+        if Status(status) in node_scheme(scheme or DEFAULT_SCHEME).endangered_by_restore
+    ]
+
+
+async def _stop(services: Services, election: bytes, *, pause: bool) -> str:
     """Pauses the election, cancels it or makes it a draft, unless it may go on. Returns why a pause was refused."""
     row = await services.ask(known_election, election)
     command = await _stopping_command(services, row)
@@ -68,7 +120,7 @@ async def _stop(settings: Settings, services: Services, election: bytes, *, paus
         else:
             return ""
     if command:
-        await record(settings, command)
+        await services.record(command)
     return obstacle
 
 
@@ -91,7 +143,7 @@ async def _needs_repeat(services: Services, election: bytes) -> bool:
     return any(row.kind in ("withdrawn", "statement", "deadline_moved") for row in since_opening)
 
 
-async def _follow_up(services: Services, election: bytes, obstacle: str) -> str:
+async def _follow_up(services: Services, recovery: Entry, election: bytes, obstacle: str) -> str:
     """Repeats it and orders the voters' mail, if it was cancelled. Says how it stands."""
     row = await services.ask(known_election, election)
     title = (await services.ask(services.draft, row)).title
@@ -105,10 +157,19 @@ async def _follow_up(services: Services, election: bytes, obstacle: str) -> str:
     if row.status is not CANCELLED:
         advice = "TELL ITS COMMITTEE to redo any later withdrawal or other correction."
         return f'"{title}" goes on: nobody can have voted in it after the backup. {advice}'
-    reason = "it may have been counted" if row.closed_at else "people may have voted"
-    about_mail = await _order_mail(services, row)
-    about_repeat = await _repeat(services, row)
-    return f'"{title}" is cancelled, because {reason} after the backup.{obstacle} {about_repeat} {about_mail}'
+    id_for = partial(_derived_id, recovery, election)
+    about_mail = await _order_mail(services, id_for, row)
+    about_repeat = await _repeat(services, id_for, row)
+    return f'"{title}" is cancelled, because {_danger(row)}.{obstacle} {about_repeat} {about_mail}'
+
+
+def _danger(row: ElectionRow) -> str:
+    return "it may have been counted after the backup" if row.closed_at else "people may have voted after the backup"
+
+
+def _derived_id(recovery: Entry, election: bytes, step: str) -> bytes:
+    """Returns the same id in every attempt, so that the leader records each step once."""
+    return sha256(recovery.hash + election + step.encode()).digest()[:ID_BYTES]
 
 
 async def _warn_of_lost_paper(services: Services) -> list[str]:
@@ -127,20 +188,20 @@ async def _warn_of_lost_paper(services: Services) -> list[str]:
     return warnings
 
 
-async def _order_mail(services: Services, row: ElectionRow) -> str:
+async def _order_mail(services: Services, id_for: IdSource, row: ElectionRow) -> str:
     if await services.ask(mail_views.is_known_to_voters, row.election):
         with suppress(Refused):  # Its roll may be empty.
-            await services.record(c.OrderMail(secrets.token_bytes(ID_BYTES), row.election, row.organiser, CANCELLATION))
+            await services.record(c.OrderMail(id_for("cancellation"), row.election, row.organiser, CANCELLATION))
             return "Its committee, and voters with an address, are mailed when the server starts."
     return "Its committee is mailed when the server starts, and MUST TELL THE VOTERS."
 
 
-async def _repeat(services: Services, row: ElectionRow) -> str:
+async def _repeat(services: Services, id_for: IdSource, row: ElectionRow) -> str:
     try:
         if row.meeting:
             await repeat_cancelled(services, row.organiser, row.election)
         else:
-            await reissue_as_draft(services, row)
+            await reissue_as_draft(services, id_for, row)
     except Exception as error:  # The election is safe, and no fault in its repeat may keep the whole server down.
         if needs_no_repeat(error):
             return (

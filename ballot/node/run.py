@@ -43,10 +43,12 @@ from .collector import collect_often, relax_collector
 from .config import Settings
 from .last_fault import note_fault
 from .mail_sender import make_inbox, make_post
+from .recovery_order import read_order
 from .restart import DatabaseLost, reconnect, reconnecting, start_again
 from .resync.checks import TOPIC as RESYNC
 from .resync.checks import answer_peer
 from .returned_mail import ReturnedMail
+lazy from .settling import finish_recovery
 
 log = logging.getLogger("ballot.node.run")
 
@@ -90,8 +92,15 @@ def _scrub_target(settings: Settings) -> ScrubTarget:
     return ScrubTarget(settings.dsn, settings.secret("data_key"), str(settings.state))
 
 
+async def _finish_interrupted_recovery(settings: Settings) -> None:
+    if read_order(settings.state):
+        for line in await finish_recovery(settings):
+            log.warning("finished an interrupted recovery", extra={"report": line})
+
+
 async def _run(settings: Settings) -> bool:
     """Returns whether the process is to start again. Raises DatabaseLost."""
+    await _finish_interrupted_recovery(settings)
     loop = asyncio.get_running_loop()
     asked_to_end, asked_to_restart = asyncio.Event(), asyncio.Event()
     for number in (signal.SIGTERM, signal.SIGINT):

@@ -37,7 +37,7 @@ def replace_state_file(settings: Settings, confirm: Callable[[str], bool]) -> st
     migrate(settings.dsn)
     asyncio.run(recreating_indexes(settings.dsn, partial(_require_whole_lone_log, settings)))
     if not confirm(QUESTION):
-        raise ReplacementRefused("a snapshot or a copy must not go on. Restore a backup: `ballot host restore --pause`")
+        raise ReplacementRefused("a snapshot or a copy must not go on. Restore a backup: `ballot host restore`")
     path.unlink()
     last = asyncio.run(_write(settings, path))
     return f"The log is whole, with {last:,} entries, and the state file is replaced. Start the server."

@@ -312,7 +312,7 @@ class Club:
             await self._create("draftElection", questions=[CHAIR], closes_at=in_days(5).isoformat())
             await act("openElection")
             elections.append(self.values["election"])
-        await restore_town(act.town, pause=True)
+        await restore_town(act.town)
         await act.read(ELECTION)
         resumed, repeated = elections
         await act("resumeElection", election=resumed)

@@ -5,6 +5,7 @@ The node's ledger process must be stopped first. Nothing is written before `go_o
 
 import logging
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from psycopg import AsyncConnection
 
@@ -71,6 +72,7 @@ class Survivor:
         self._table = LogTable(settings.dsn, settings.vault)
         self._notes = Notes(settings.dsn)
         self._state: StateFile | None = None
+        self._provisional_file: Path | None = None
         self._hard: HardState
         self.last: Entry
         self.members: Membership
@@ -89,7 +91,11 @@ class Survivor:
             )
         if restored and file.exists():
             raise RecoveryRefused(f"{file} is there: this node's own database may be, too, and that holds more")
-        self._state = StateFile(self._settings.state_file, self._settings.node)
+        if restored:
+            # Until the recovery is in the log, the copy must not pass for the node's own database.
+            file = self._provisional_file = file.with_suffix(".new")
+            file.unlink(missing_ok=True)
+        self._state = StateFile(file, self._settings.node)
         durable, _ = await open_held(self._table, self._state)
         self._hard, last = durable.hard, durable.tail[-1].index if durable.tail else 0
         if last < 2:
@@ -169,6 +175,8 @@ class Survivor:
         write = Write(1, HardState(entry.term, node, entry.index), 0, [entry], sync=True)
         await self._table.recover(write, recovery.checkpoint)
         self._state.record(entry.term, node, entry.index, entry.hash)
+        if self._provisional_file:
+            self._provisional_file.replace(self._settings.state_file)
         return entry
 
     async def close(self) -> None:

@@ -13,7 +13,7 @@ CORRUPTION = (errors.DataCorrupted, errors.IndexCorrupted, errors.UndefinedFile,
 REBUILD = "run `ballot node rebuild`, or on a host `ballot host rebuild`"
 RESYNC = (
     "run `ballot node resync`, or on a host `ballot host resync`. "
-    "A single server must restore a backup instead, with `ballot host restore --pause`"
+    "A single server must restore a backup instead, with `ballot host restore`"
 )
 
 # Damage to the log takes precedence, because its remedy repairs the tables too.

@@ -196,8 +196,8 @@ async def a_servers_life(outside: Outside, old: Machine, new: Machine) -> None:
         await club.log(observer).checkpoint(bob.log.trust.newest.size)
     old.kill()
 
-    restored = new.ballot_host("restore", str(copied), typed=f"{key}\ny\n")
-    assert restored.index("Without --pause") < restored.index("Is the old server gone")
+    restored = new.ballot_host("restore", "--cancel", str(copied), typed=f"{key}\ny\n")
+    assert restored.index('"Second" will be CANCELLED') < restored.index("Is the old server gone")
     assert '"Second" is cancelled' in restored and '"First"' not in restored
     assert all(words in restored for words in ("additions", "addresses", "dates", "notice"))
     new.run("--address", "127.0.0.1")

@@ -89,7 +89,18 @@ async def test_a_restore_decides_by_the_log_and_not_by_a_damaged_table(outside, 
     backup = shutil.copy(server.ballot_host("backup").strip(), outside.folder)
     server.kill()
     report = outside.machine("new").ballot_host("restore", backup, "--yes", typed=backup_key(server.output.read_text()))
-    assert '"Board" is cancelled' in report
+    assert '"Board" is paused' in report
+
+
+async def test_a_restore_names_what_it_will_do_and_leaves_the_folder_empty_if_it_is_declined(outside, server):
+    async with sitting(outside, server) as club:
+        await club.vote(ADA, await club.open("Board"))
+    backup = shutil.copy(server.ballot_host("backup").strip(), outside.folder)
+    server.kill()
+    new = outside.machine("new")
+    output = new.ballot_host("restore", backup, typed=f"{backup_key(server.output.read_text())}\nn\n", status=1)
+    assert output.index('"Board" will be paused, and keep its ballots (1)') < output.index("Is the old server gone")
+    assert [file.name for file in new.folder.path.iterdir()] == ["lock"]
 
 
 async def test_a_restore_lets_no_login_back_in_that_was_ended_after_the_backup(outside, server):

@@ -5,8 +5,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ballot.host import restore
 from ballot.ledger.format.base64url import b64
+from ballot.node.recover import recover
+from ballot.node.settling import finish_recovery
 from tests.support.mix_town import open_mixnet
 from tests.support.town import running_town
 from tests.support.waiting import until
@@ -33,8 +34,8 @@ def test_a_restore_cancels_and_repeats_an_election_that_waits_for_its_trustees(l
         assert (await town.ask("GET", "/api/elections", **script)).status == 200
         node.kill_ledger()
         node.settings.node_settings().state_file.unlink()
-        _, lines = await restore._go_on(node.settings, is_rehearsal=True)
-        report = "\n".join(lines)
+        await recover(node.settings, force=True, confirm=lambda forecast: True, restored=True)
+        report = "\n".join(await finish_recovery(node.settings))
         assert '"Board" is cancelled, because it may have been counted after the backup' in report
         node.start_ledger()
         await asyncio.to_thread(town.cluster.wait_ready)

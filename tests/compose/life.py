@@ -194,7 +194,7 @@ class Life:
         newest = max((self.project.path / "copies").glob("*.age")).read_bytes()
         self.project.run("sh", "-c", "cat > /tmp/backup.age", typed=newest.decode(errors="surrogateescape"))
         self.ballot_host("backup", "--check", "/tmp/backup.age", typed=f"{self.key}\n")
-        self.ballot_host("restore", "--pause", "--yes", "/tmp/backup.age", typed=f"{self.key}\n")
+        self.ballot_host("restore", "--yes", "/tmp/backup.age", typed=f"{self.key}\n")
         self.ballot_host("install", *BEHIND_PROXY)
 
         async def go_on(club):

@@ -54,10 +54,10 @@ def extract_host(file, folder):
         archive.extractall(folder, [member for member in archive if member.name != "."])
 
 
-def restored_host(backup, key_file, outside):
+def restored_host(backup, key_file, outside, *options):
     """Restores the backup on a new machine, and returns that machine once it runs."""
     machine = outside.machine("new")
-    machine.ballot_host("restore", str(backup), typed=f"{key_file.read_text()}\ny\n")
+    machine.ballot_host("restore", *options, str(backup), typed=f"{key_file.read_text()}\ny\n")
     machine.run("--behind-proxy", str(outside.port()), *outside.options)
     return machine
 

@@ -31,7 +31,7 @@ async def restore_and_resume(cases):
     backup = await back_up_town(town)
     for election in elections.values():
         await holder.vote(election, 2)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     await town.organiser.resume(elections["resumed"])
     await late.vote(elections["resumed"], 2)
     (cases.folder / "recoveries.json").write_text(json.dumps(list(map(b64, town.recoveries))))

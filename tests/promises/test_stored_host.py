@@ -90,7 +90,7 @@ def test_a_host_that_was_public_is_closed_until_it_is_opened_again(outside):
 async def test_a_restore_cancels_the_open_election_of_each_scheme_and_drafts_its_repeat(file, outside, tmp_path):
     extract_host(file, tmp_path)
     [backup] = (tmp_path / "host" / "backups").glob("*.age")
-    async with sitting(outside, restored_host(backup, tmp_path / "backup.key", outside)) as club:
+    async with sitting(outside, restored_host(backup, tmp_path / "backup.key", outside, "--cancel")) as club:
         drafts = {draft["title"]: unb64(draft["id"]) async for draft in club.organiser.elections("draft")}
         for scheme, election in elections_in(tmp_path / "schemes").items():
             view = await club.organiser.election(election)

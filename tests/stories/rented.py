@@ -37,7 +37,7 @@ class RentedServer:
     def is_lost_and_restored(self, backup: str) -> None:
         self.machine.kill()
         self.machine = self._outside.machine("second")
-        self.machine.ballot_host("restore", backup, "--yes", typed=f"{self.key}\n")
+        self.machine.ballot_host("restore", "--cancel", backup, "--yes", typed=f"{self.key}\n")
         self.machine.run("--address", "127.0.0.1")
 
     def remove(self) -> None:

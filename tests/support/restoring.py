@@ -3,12 +3,19 @@
 import asyncio
 import io
 import subprocess
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, contextmanager
+from itertools import count
+from unittest.mock import patch
 
 import psycopg
 
-from ballot.host import restore
 from ballot.host.dumps import dump_command, load_dump
+from ballot.ledger.client import LedgerClient
+from ballot.ledger.format.entry import parse
+from ballot.node.recover import recover
+from ballot.node.recovery_order import remove_order
+from ballot.node.settling import finish_recovery
+from ballot.projections.db.rows import select
 
 _SCHEMAS = "select nspname from pg_namespace where nspname !~ '^pg_' and nspname <> 'information_schema'"
 
@@ -36,13 +43,45 @@ async def restored(town, backup=None):
         await _start(town)
 
 
-async def restore_town(town, backup=None, *, pause: bool = False) -> str:
-    """Returns what the operator is told. `town.recoveries` has the hashes that she would have published."""
+async def restore_town(town, backup=None, *, pause: bool = True) -> str:
+    """Returns what the operator is told afterwards. `town.recoveries` has the hashes that she would have published."""
     async with restored(town, backup) as node:
-        recovery, report = await restore._go_on(node.settings, is_rehearsal=True, pause=pause)
+        await recover(node.settings, force=True, confirm=lambda forecast: True, restored=True, pause=pause)
+        report = await finish_recovery(node.settings)
+    await accept_recovery(town)
+    return "\n".join(report)
+
+
+async def restore_without_settling(town, backup):
+    """Lets the open elections go on, as `ballot node recover` did by default up to 0.9.0."""
+    async with restored(town, backup) as node:
+        await recover(node.settings, force=True, confirm=lambda forecast: True, restored=True)
+        remove_order(node.settings.state)
+    await accept_recovery(town)
+
+
+async def accept_recovery(town):
+    """Lets the town's clients accept the newest recovery, as if the operator had published its hash."""
+    [node] = town.cluster.nodes
+    async with await psycopg.AsyncConnection.connect(node.settings.dsn) as connection:
+        query = "select header, public from ledger_entry where kind = 'ClusterRecovered' order by index"
+        recovery = parse(*(await select(connection, query))[-1])
     town.recoveries.append(recovery.hash)
     town.organiser_account.api.index = recovery.index
-    return "\n".join(report)
+
+
+@contextmanager
+def interruption_after(commands):
+    """Presses Ctrl-C when the ledger has been sent so many commands."""
+    submit, numbers = LedgerClient.submit, count()
+
+    async def submit_until_interrupted(*arguments, **options):
+        if next(numbers) >= commands:
+            raise KeyboardInterrupt
+        return await submit(*arguments, **options)
+
+    with patch.object(LedgerClient, "submit", submit_until_interrupted):
+        yield
 
 
 def _replace_database(node, backup):

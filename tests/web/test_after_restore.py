@@ -25,7 +25,7 @@ async def test_an_old_link_gives_the_cause_and_leads_to_the_repeat_once_that_is_
     election = await town.open_for(emails, **settings)
     await town.organiser.mail(election, "invitation")
     link = await mailed_link(town, election, emails[0])
-    await restore_town(town)
+    await restore_town(town, pause=False)
     repeat = (await town.organiser.election(election))["replaced_by"]
     async with pages.at(f"/e/#{b64(election)}") as public:
         await says(public, CAUSE, "its turnout is incomplete")
@@ -77,7 +77,7 @@ async def test_a_tab_from_before_the_restore_gives_the_cause_although_its_accoun
     async with pages.at(f"/vote/#{b64(election)}", "phone", script=NO_POLLING) as phone:
         await sign_in(town, phone, email)
         await review(phone, ["Apple"])
-        await restore_town(town, backup)
+        await restore_town(town, backup, pause=False)
         if not hears_in_time:
             earlier = {"status": "open"}
             await phone.route("**/status", lambda route: route.fulfill(json=earlier), times=1)
@@ -90,7 +90,7 @@ async def test_the_chair_is_warned_before_she_opens_the_repeat(pages, console):
     committee = await Committee.of(pages.town)
     meeting = await committee.meeting()
     await (await committee.add_vote(meeting, contests=[contest("Chair", "Ada", "Bo")])).open()
-    await restore_town(pages.town)
+    await restore_town(pages.town, pause=False)
     async with console.at(f"{meeting}/room") as sue:
         await says(sue.page, CAUSE, "First redo any additions")
         await look(sue.page, "restored-desk")

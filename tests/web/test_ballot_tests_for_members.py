@@ -36,7 +36,7 @@ async def test_the_checker_asks_who_reads_and_shows_no_fingerprint_that_a_restor
         await sign_in(first, town, email)
         await review(first, "Apple")
         lost = await cast(first)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     await town.organiser.resume(election)
 
     booth = f"/vote/#{b64(election)}"

@@ -32,7 +32,7 @@ async def test_she_sees_the_costs_and_lets_the_vote_go_on_while_a_stale_tab_cann
     await unfinished.seal(election, 0)
     backup = await back_up_town(town)
     await lost.vote(election, 1)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     async with console_at(pages, "") as page, console_at(pages, f"{b64(election)}/live") as stale:
         await says(page, "Paused, because the server was restored")
         await look(page, "paused-home")
@@ -75,7 +75,7 @@ async def test_a_near_deadline_is_moved_first_and_the_code_file_signs_the_statem
     town = pages.town
     coded = await Coded.opened(town, scheme="open", closes_at=(in_days(0) + timedelta(hours=5)).isoformat())
     file = await asyncio.to_thread(seal_codes, CodeFile(b64(coded.id), coded.seed, [], "code"), PASSPHRASE)
-    await restore_town(town, pause=True)
+    await restore_town(town)
     async with console_at(pages, f"{b64(coded.id)}/live") as page:
         await says(page, "Voters need 24 hours to return")
         assert "sign-in" not in await page.inner_text(".pause")
@@ -94,7 +94,7 @@ async def test_she_has_everybody_vote_again_and_the_check_of_the_repeat_raises_n
     town = pages.town
     member = await device(town)
     election = await town.open_for([member.account.email], audience="everyone")
-    await restore_town(town, pause=True)
+    await restore_town(town)
     async with console_at(pages, f"{b64(election)}/live") as page:
         await press(page, "Everybody votes again")
         await expect(page.get_by_role("dialog")).to_contain_text("restored from a backup")

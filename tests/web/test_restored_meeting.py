@@ -4,10 +4,9 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import unb64
-from ballot.node.recover import rebuild_restored, recover
 from tests.stories.people import says
 from tests.support.pages.phones import RECORDED, called, look, motion, sign_in, vote
-from tests.support.restoring import back_up_town, restore_town, restored
+from tests.support.restoring import back_up_town, restore_town, restore_without_settling
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town, pytest.mark.extended]
 
@@ -44,7 +43,7 @@ async def test_a_vote_whose_opening_was_lost_is_voted_on_again(pages, scheme, na
     async with pages.at(f"/meeting/#{meeting}", "phone") as phone:
         await sign_in(town, phone, email)
         await cast_ballots(phone, len(names))
-        await restore_town(town, backup, pause=True)
+        await restore_town(town, backup)
         await town.organiser.open(election)
 
         await come_back(town, phone, email)
@@ -66,9 +65,7 @@ async def test_a_blind_ballot_that_was_lost_while_its_vote_ran_is_not_called_rec
     async with pages.at(f"/meeting/#{meeting}", "phone") as phone:
         await sign_in(town, phone, email)
         await cast_ballots(phone, 1)
-        async with restored(town, backup) as node:
-            await recover(node.settings, force=True, confirm=lambda plan: True, restored=True)
-            await rebuild_restored(node.settings)
+        await restore_without_settling(town, backup)
 
         await come_back(town, phone, email)
         await says(phone, "Your ballot is not recorded", "tell the organiser")

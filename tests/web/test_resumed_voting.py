@@ -96,7 +96,7 @@ async def test_a_kept_ballot_is_recorded_and_a_lost_one_is_sent_again(pages, sta
     backup = await back_up_town(town)
     await vote(lost, ["Banana"])
     await review(marking, ["Banana"])
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     recovered_at = town.organiser_account.api.index
 
     await press(marking, "Cast my vote")
@@ -153,7 +153,7 @@ async def test_a_blind_ballot_goes_only_with_its_own_voters_login_and_her_consen
     await seal_without_sending(unsent)
     await vote(lost, ["Banana"])
     await review(unaware, ["Apple"])
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     await town.organiser.resume(election)
 
     asked = requests_of(stranded)
@@ -214,7 +214,7 @@ async def test_a_voter_who_returned_on_another_device_is_not_told_to_complain(pa
     backup = await back_up_town(town)
     phone = await booth(pages, stack, election, email)
     await vote(phone, ["Banana"])
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     await town.organiser.resume(election)
     await vote(await booth(pages, stack, election, email), ["Banana"])
     await phone.reload()
@@ -254,7 +254,7 @@ async def test_a_personal_link_outlasts_two_restores_of_one_backup(pages, stack,
     phone = await stack.enter_async_context(pages.at(link[link.index("/vote/") :], "phone"))
     await vote(phone, ["Banana"])
     for _ in range(2):
-        await restore_town(town, backup, pause=True)
+        await restore_town(town, backup)
         await town.organiser.resume(election)
         await phone.reload()
         await says(phone, LOST)
@@ -262,7 +262,7 @@ async def test_a_personal_link_outlasts_two_restores_of_one_backup(pages, stack,
         await press(phone, SEND_AGAIN)
         await says(phone, RECORDED)
         assert await town.cast_count(election) == 1
-    await restore_town(town, pause=True)
+    await restore_town(town)
     await phone.reload()
     await says(phone, RECORDED, PAUSED)
     await look(phone, f"kept-paused-{scheme}")
@@ -282,7 +282,7 @@ async def test_a_vote_moves_to_another_device_after_the_resumption(pages, stack)
     town = pages.town
     [email] = addresses(town, 1)
     election = await opened(town, [email])
-    await restore_town(town, pause=True)
+    await restore_town(town)
     await town.organiser.resume(election)
     phone = await booth(pages, stack, election, email)
     await review(phone, ["Banana"])
@@ -303,7 +303,7 @@ async def test_a_restore_without_a_pause_leaves_the_lost_receipt(pages, stack):
     backup = await back_up_town(town)
     phone = await booth(pages, stack, election, email)
     await vote(phone, ["Banana"])
-    await restore_town(town, backup)
+    await restore_town(town, backup, pause=False)
     await phone.reload()
     await says(phone, "This vote was cancelled")
     assert (await saved(phone, SAVE_LOST))["receipt"]
@@ -320,7 +320,7 @@ async def test_a_voting_code_sends_its_lost_ballot_again(pages, stack, scheme):
     backup = await back_up_town(town)
     phone = await stack.enter_async_context(pages.at(link_of(coded, 0), "phone"))
     await vote(phone, ["Banana"])
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     town.organiser.key = coded.key
     await town.organiser.resume(coded.id)
     town.organiser.key = None
@@ -350,7 +350,7 @@ async def test_a_holder_casts_a_lost_ballot_for_her_member_again(pages, stack, s
     backup = await back_up_town(town)
     phone = await booth(pages, stack, election, holder)
     await vote_for_member(phone)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     await town.organiser.resume(election)
     await give_proxy()
     phone = await return_to(phone)
@@ -374,7 +374,7 @@ async def test_members_who_share_a_mailbox_vote_again_only_if_their_ballot_is_lo
     await press(phone, "Somebody else votes now")
     await press(phone, "Bo")
     await vote(phone, ["Banana"])
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     await town.organiser.resume(election)
     await phone.evaluate(COME_BACK)
     await says(phone, LOST)
@@ -395,7 +395,7 @@ async def test_a_ballot_that_a_pause_refuses_is_kept_and_sent_later(pages, stack
     election = await opened(town, emails, "open")
     phone = await booth(pages, stack, election, emails[0])
     await review(phone, ["Banana"])
-    await restore_town(town, pause=True)
+    await restore_town(town)
     await phone.route("**/status", lambda route: route.abort())
     await press(phone, "Cast my vote")
     await says(phone, PAUSED, "What you marked is kept")
@@ -425,7 +425,7 @@ async def test_the_client_sends_a_lost_ballot_again(pages, stack, scheme):
     receipts = []
     for _ in range(2):
         receipts.append(await page.evaluate("(id) => ballot.receipt(id)", b64(election)))
-        await restore_town(town, backup, pause=True)
+        await restore_town(town, backup)
         assert await cast(late, "Apple") == "ElectionPaused"
         assert await cast(lost, "Apple") == ("BallotLost" if scheme == "blind" else "ElectionPaused")
         assert await page.evaluate("(id) => ballot.receipt(id)", b64(election)) == receipts[-1]
@@ -449,7 +449,7 @@ async def test_a_trustee_is_asked_about_an_earlier_count_and_remembers_her_own(p
 
     async def resume_and_close(answer):
         await page.goto(f"{pages.url}/help/")
-        await restore_town(town, backup, pause=True)
+        await restore_town(town, backup)
         await town.organiser.resume(election)
         await vote(await booth(pages, stack, election, email), [answer])
         await town.organiser.close(election)

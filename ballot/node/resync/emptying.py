@@ -42,7 +42,7 @@ def is_resyncing(state: Path) -> bool:
 
 def order_emptying(state: Path) -> None:
     (state / ORDER).touch()
-    _sync_folder(state)
+    sync_folder(state)
 
 
 def empty_if_ordered(settings: Settings) -> None:
@@ -57,7 +57,7 @@ def empty_if_ordered(settings: Settings) -> None:
         migrate(settings.dsn)  # Even with BALLOT_MIGRATE=0, because nobody else would.
         for file in (settings.state_file, order):
             file.unlink(missing_ok=True)
-            _sync_folder(settings.state)
+            sync_folder(settings.state)
 
 
 async def _drop_tables(dsn: str) -> None:
@@ -73,7 +73,7 @@ async def _drop_tables(dsn: str) -> None:
         )
 
 
-def _sync_folder(folder: Path) -> None:
+def sync_folder(folder: Path) -> None:
     descriptor = os.open(folder, os.O_RDONLY)
     try:
         os.fsync(descriptor)

@@ -187,7 +187,7 @@ class Club:
         lost = self.facts
         self.facts = deepcopy(facts)
         self.counted_wallets = dict(counted_wallets)
-        assert "is paused" in await restore_town(self.town, dump, pause=True)
+        assert "is paused" in await restore_town(self.town, dump)
         self.facts.proxies = {giver: holder for giver, holder in facts.proxies.items() if giver in facts.ballots}
         await self.check_receipts()
         if late := sorted(lost.roll - facts.roll):

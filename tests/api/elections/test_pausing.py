@@ -36,7 +36,7 @@ async def test_only_those_who_voted_after_the_backup_return(town):
     kept_at = await kept.vote(election, 0)
     backup = await back_up_town(town)
     await lost.vote(election, 1)
-    assert "is paused, and keeps the ballots in the backup (1)" in await restore_town(town, backup, pause=True)
+    assert "is paused, and keeps the ballots in the backup (1)" in await restore_town(town, backup)
 
     shown = await town.organiser.election(election)
     assert (shown["status"], shown["after_restore"], shown["cast"]) == ("open", "paused", 1)
@@ -88,7 +88,7 @@ async def test_a_lost_credential_gives_no_second_vote(town):
     await stranded.seal(election, 0)
     backup = await back_up_town(town)
     await cheat.vote(election, 0)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     await town.organiser.resume(election)
     voter = cheat.voter()
     trusted = await voter.fetch_election(election)
@@ -126,7 +126,7 @@ async def test_a_lost_credential_gives_no_second_vote(town):
 @pytest.mark.parametrize("kept", [1, 2])
 async def test_a_retry_records_the_ballot_that_a_crash_cut_off(town, kept):
     election, (first, second) = await open_with(town, 2)
-    await restore_town(town, pause=True)
+    await restore_town(town)
     await town.organiser.resume(election)
     with losing_entries(kept), suppress(Untrusted):
         await first.vote(election, 0)
@@ -148,7 +148,7 @@ async def test_a_retry_records_the_ballot_that_a_crash_cut_off(town, kept):
 async def test_a_credential_of_another_weight_is_refused(town):
     light, heavy = await device(town), await device(town)
     election = await town.open_for({light.account.email: 1, heavy.account.email: 5})
-    await restore_town(town, pause=True)
+    await restore_town(town)
     await town.organiser.resume(election)
     owner, trusted = await heavy.seal(election, 0)
     voter = light.voter()
@@ -179,7 +179,7 @@ async def test_voting_again_needs_no_order_and_drafts_the_usual_repeat(town):
     )
     election, [member] = await open_with(town, 1)
     await town.organiser.mail(election, "invitation")
-    await restore_town(town, pause=True)
+    await restore_town(town)
     for paused in (election, coded.id):
         cancelled = await town.organiser.vote_again(paused)
         assert (cancelled["status"], cancelled["after_restore"]) == ("cancelled", "cancelled")
@@ -198,7 +198,7 @@ async def test_voting_again_needs_no_order_and_drafts_the_usual_repeat(town):
 async def test_voters_get_a_day_and_a_passed_deadline_leaves_one_choice(town):
     soon, _ = await open_with(town, 1, closes_at=town.deadline().isoformat())
     overdue, _ = await open_with(town, 1, closes_at=town.deadline().isoformat(), scheme="open")
-    await restore_town(town, pause=True)
+    await restore_town(town)
     assert await refusal(town.organiser.resume(soon)) == "TooLittleTime"
     await town.organiser.move_deadline(soon, in_days(3))
     await town.organiser.resume(soon)
@@ -218,7 +218,7 @@ async def test_what_cannot_go_on_safely_is_cancelled(town, committee):
     overdue, _ = await open_with(town, 1, closes_at=deadline.isoformat())
     backup = await back_up_town(town)
     await town.advance_clock(deadline)
-    report = await restore_town(town, backup, pause=True)
+    report = await restore_town(town, backup)
     elections = (coded.id, in_epochs, unb64(vote.id), overdue)
     assert [(await town.organiser.election(one))["after_restore"] for one in elections] == ["cancelled"] * 4, report
     assert all(cause in report for cause in ("voting codes", "published", "meeting", "deadline has passed"))
@@ -239,7 +239,7 @@ async def test_a_pause_ends_unused_proxies_and_both_sides_are_told(town):
     lost = holder.another()
     lost.member = voters[0]
     await lost.vote(election, 0)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     shown = await town.organiser.resume(election)
     assert (shown["proxies_given"], shown["proxies_used"]) == (1, 1)
     told = [
@@ -258,7 +258,7 @@ async def test_both_sides_are_warned_of_a_proxy_that_came_after_the_backup(town)
     await holder.vote(election, 0)
     backup = await back_up_town(town)
     await post(town, election, "/proxies", member=giver.account.email, holder=holder.account.email)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     for paused in (election, without_proxies):
         await town.organiser.resume(paused)
     texts = [await mail_to(town, member.account.email, "resumption") for member in (giver, holder, other)]
@@ -268,11 +268,11 @@ async def test_both_sides_are_warned_of_a_proxy_that_came_after_the_backup(town)
 async def test_an_order_is_useless_after_the_same_backup_is_restored_again(town):
     coded = await Coded.opened(town, scheme="open")
     backup = await back_up_town(town)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     assert await refusal(post(town, coded.id, "/resume", never_ended=True)) == "OrderMissing"
     order = await coded.order(orders.resuming(unb64((await coded.ask("GET"))["pause"]["hash"])))
     await post(town, coded.id, f"/resume?order={b64(order)}", never_ended=True)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     assert await refusal(post(town, coded.id, f"/resume?order={b64(order)}", never_ended=True)) == "BadOrder"
     town.organiser.key = coded.key
     assert (await town.organiser.resume(coded.id))["after_restore"] == "resumed"
@@ -286,7 +286,7 @@ async def test_the_mix_net_waits_for_the_organiser_and_its_trustees_see_the_resu
     await kept.vote(election, 0)
     backup = await back_up_town(town)
     await lost.vote(election, 1)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     await town.settled()
     assert await refusal(lost.vote(election, 1)) == "ElectionPaused"
     await town.organiser.resume(election)
@@ -310,7 +310,7 @@ async def test_a_script_sends_a_lost_ballot_again_once_it_accepts_the_recovery(t
     backup = await back_up_town(town)
     await asyncio.to_thread(vote, ["Banana"])
     for _ in range(2):
-        await restore_town(town, backup, pause=True)
+        await restore_town(town, backup)
         with pytest.raises(UnconfirmedRecovery):
             await asyncio.to_thread(vote, ["Apple"])
         accepted = town.recoveries[-1:]
@@ -328,7 +328,7 @@ async def test_a_script_sends_a_lost_ballot_again_once_it_accepts_the_recovery(t
 async def test_an_idempotency_key_repeats_a_request_and_drops_no_other(town):
     election, (voter, _) = await open_with(town, 2)
     repeated, _ = await open_with(town, 1)
-    await restore_town(town, pause=True)
+    await restore_town(town)
     script = Script(town)
     script.ids["election"] = b64(repeated)
     assert (await script.repeats("voteAgain"))["replaced_by"]

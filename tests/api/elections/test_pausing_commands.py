@@ -9,7 +9,7 @@ from tests.support.in_process import InProcessCluster
 from tests.support.ledgers import operate
 from tests.support.minutes import minutes_text
 from tests.support.pausing import device
-from tests.support.restoring import back_up_town, restore_town, restored
+from tests.support.restoring import accept_recovery, back_up_town, restore_town, restore_without_settling, restored
 from tests.support.shell import QuickShell
 from tests.support.town import refusal, running_town
 
@@ -21,23 +21,22 @@ def town():
     yield from running_town(InProcessCluster, nodes=1)
 
 
-async def recover_by_command(town, backup, *options, damage=""):
+async def recover_by_command(town, backup, *, damage):
     async with restored(town, backup) as node:
         with psycopg.connect(node.settings.dsn) as connection:
-            connection.execute(damage or "select")
-        output = await operate(node, "recover", "--restored", "--yes", *options)
-    town.recoveries.append(bytes.fromhex(output.partition("by which voters accept it: ")[2].split()[0]))
-    town.organiser_account.api.index = 0
+            connection.execute(damage)
+        output = await operate(node, "recover", "--restored", "--yes")
+    await accept_recovery(town)
     return output
 
 
-async def test_a_recovery_with_the_option_rebuilds_the_tables_and_pauses(town):
+async def test_a_recovery_from_a_dump_rebuilds_the_tables_and_pauses(town):
     kept, lost = await device(town), await device(town)
     election = await town.open_for([kept.account.email, lost.account.email], title="Board")
     await kept.vote(election, 0)
     backup = await back_up_town(town)
     await lost.vote(election, 1)
-    output = await recover_by_command(town, backup, "--pause", damage="delete from credentials")
+    output = await recover_by_command(town, backup, damage="delete from credentials")
     assert '"Board" is paused' in output and "WARNING" not in output
     await town.organiser.resume(election)
     assert await refusal(kept.another().vote(election, 1)) == "AlreadyIssued"
@@ -47,13 +46,12 @@ async def test_a_recovery_with_the_option_rebuilds_the_tables_and_pauses(town):
     assert (await town.audit()).passed
 
 
-async def test_without_the_option_the_command_and_the_result_warn_of_double_votes(town):
+async def test_a_result_warns_of_double_votes_after_an_earlier_releases_recovery(town):
     cheat, abandoning = await device(town), await device(town)
     election = await town.open_for([cheat.account.email, abandoning.account.email])
     backup = await back_up_town(town)
     await cheat.vote(election, 0)
-    output = await recover_by_command(town, backup)
-    assert output.index("without --pause, members could vote twice") < output.index("recovered, entry")
+    await restore_without_settling(town, backup)
     assert await refusal(cheat.vote(election, 0)) == "BallotLost"
 
     await abandoning.seal(election, 1)
@@ -84,7 +82,7 @@ async def test_the_commands_call_a_lost_ballot_lost_and_cast_it_again_after_the_
     await olga.json("corrections", resumed, *olga.introduction, code=True)
     backup = await back_up_town(town)
     await vera.json("cast", resumed, "--vote", "Banana", "--yes")
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
 
     assert town.recoveries[0].hex() in (await vera.run("status", status=1))[1]
     output, _ = await vera.run("status", "--accept-recovery", town.recoveries[0].hex(), status=1)

@@ -44,7 +44,7 @@ async def test_a_further_round_is_resumed_or_repeated(town, committee):
         await tie_and_runoff(committee) for _ in range(3)
     ]
     await settled.post("/withdraw", question=0, name="Bo")
-    await restore_town(town, pause=True)
+    await restore_town(town)
 
     await resumed.post("/resume", never_ended=True)
     await resumed.count({"Ada": 4, "Bo": 3})
@@ -69,7 +69,7 @@ async def test_a_further_round_is_resumed_or_repeated(town, committee):
 async def test_paused_and_resumed_elections_are_restored_again(town, pause):
     paused, _ = await open_with(town, 2)
     resumed, (kept, lost) = await open_with(town, 2)
-    await restore_town(town, pause=True)
+    await restore_town(town)
     await town.organiser.resume(resumed)
     kept_at = await kept.vote(resumed, 0)
     backup = await back_up_town(town)
@@ -94,12 +94,12 @@ async def test_a_second_restore_does_not_hide_what_the_first_one_lost(town):
     (undecided, _), (repeated, _), (resumed, (lost, _)) = [await open_with(town, 2) for _ in range(3)]
     backup = await back_up_town(town)
     await lost.vote(resumed, 0)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     first = (await town.organiser.election(undecided))["backup_until"]
     await wait_a_day(town)
     with no_mail_quota():
         await town.organiser.resume(resumed)
-        await restore_town(town, pause=True)
+        await restore_town(town)
         await town.organiser.resume(resumed)
     repeat = unb64((await town.organiser.vote_again(repeated))["replaced_by"])
 
@@ -116,14 +116,14 @@ async def test_a_second_restore_tells_of_an_ended_proxy_again_unless_it_was_give
     second_pair = {"member": members[2].account.email, "holder": members[3].account.email}
     for pair in (first_pair, second_pair):
         await post(town, election, "/proxies", **pair)
-    await restore_town(town, pause=True)
+    await restore_town(town)
     with no_mail_quota():
         await town.organiser.resume(election)
         given = await post(town, election, "/proxies", **second_pair)
         as_proxy = members[3].another()
         as_proxy.member = given["voter"]
         await as_proxy.vote(election, 0)
-        await restore_town(town, pause=True)
+        await restore_town(town)
         await town.organiser.resume(election)
     texts = [await mail_to(town, member.account.email, "resumption") for member in members]
     assert ["has ended" in text for text in texts] == [True, True, False, False]
@@ -134,7 +134,7 @@ async def test_a_lost_ballot_is_noticed_without_reading_the_log(town):
     await kept.vote(election, 0)
     backup = await back_up_town(town)
     lost_at = await lost.vote(election, 1)
-    await restore_town(town, backup, pause=True)
+    await restore_town(town, backup)
     await town.organiser.resume(election)
     assert len(await town.entries()) > lost_at
     assert [await member.is_recorded(election) for member in (kept, lost)] == [True, False]
@@ -145,7 +145,7 @@ async def test_a_lost_ballot_is_noticed_without_reading_the_log(town):
 async def test_a_voter_who_returns_before_her_mail_leaves_is_not_told_to_doubt_her_vote(town):
     election, (stranded, quick) = await open_with(town, 2)
     await stranded.seal(election, 0)
-    await restore_town(town, pause=True)
+    await restore_town(town)
     with no_mail_quota():
         await town.organiser.resume(election)
         await quick.vote(election, 0)
@@ -159,7 +159,7 @@ async def test_a_member_is_not_told_that_she_began_the_vote_that_her_proxy_began
     as_proxy = holder.another()
     as_proxy.member = proxy["voter"]
     await as_proxy.seal(election, 0)
-    await restore_town(town, pause=True)
+    await restore_town(town)
     await town.organiser.resume(election)
     text = await mail_to(town, giver.account.email, "resumption")
     assert "your proxy began to vote for you" in text
@@ -170,7 +170,7 @@ async def test_an_organiser_who_may_not_draft_the_repeat_cancels_nothing(town):
     election, _ = await open_with(town, 1)
     deputy = await town.account()
     await post(town, election, "/committee", email=deputy.email, seat="organiser")
-    await restore_town(town, pause=True)
+    await restore_town(town)
     deputy.api.index = town.organiser_account.api.index
     assert await refusal(Organiser(deputy.api).vote_again(election)) == "RoleMissing"
     assert (await Organiser(deputy.api).resume(election))["after_restore"] == "resumed"
@@ -178,11 +178,11 @@ async def test_an_organiser_who_may_not_draft_the_repeat_cancels_nothing(town):
 
 async def test_mail_that_asks_people_to_vote_does_not_leave_during_a_pause(town):
     election, [member] = await open_with(town, 1)
-    await restore_town(town, pause=True)
+    await restore_town(town)
     with no_mail_quota():
         await town.organiser.resume(election)
         await town.organiser.mail(election, "reminder")
-        await restore_town(town, pause=True)
+        await restore_town(town)
     await town.settled()
     assert not town.letters(to=member.account.email, kind="resumption")
     assert not town.letters(to=member.account.email, kind="reminder")
@@ -210,7 +210,7 @@ async def test_a_member_on_paper_loses_no_vote_with_her_proxy(town):
     election, (giver, holder) = await open_with(town, 2, proxies=2, paper=True)
     proxy = await post(town, election, "/proxies", member=giver.account.email, holder=holder.account.email)
     await town.organiser.tick_paper_voters(election, [unb64(proxy["voter"])])
-    await restore_town(town, pause=True)
+    await restore_town(town)
     await town.organiser.resume(election)
     assert "Your vote was kept" in await mail_to(town, giver.account.email, "resumption")
     assert await refusal(giver.vote(election, 0)) == "AlreadyIssued"
@@ -225,7 +225,7 @@ async def test_the_audit_says_which_elections_were_running(town):
     await open_with(town, 1, title="Paused")
     await kept.vote(resumed, 0)
     await stranded.seal(resumed, 0)
-    await restore_town(town, pause=True)
+    await restore_town(town)
     await town.organiser.resume(resumed)
     await town.counted(resumed)
     report = await town.audit()

@@ -35,7 +35,7 @@ REMINDER = in_days(5).replace(microsecond=0)
 
 @pytest.fixture
 def town():
-    """A restore cancels every open election, so each test has a node of its own."""
+    """These restores cancel every open election, so each test has a node of its own."""
     yield from running_town(InProcessCluster, nodes=1)
 
 
@@ -111,7 +111,7 @@ async def test_a_restore_and_an_organiser_make_the_same_repeat(town, committee, 
         path, options = ("/repeat", {}) if twin.meeting else ("/reissue", {"send": False, "mail": False})
         by_organiser = await twin.make(path, yes_no_if_alone=True, **options)  # As the console asks.
         pairs.append((await generated_vote(committee, seed, deputy), await contents(by_organiser)))
-    assert "COULD NOT" not in await restore_town(town)
+    assert "COULD NOT" not in await restore_town(town, pause=False)
     for vote, expected in pairs:
         repeat = await repeat_of(vote)
         assert await contents(repeat) == expected
@@ -136,7 +136,7 @@ async def test_the_last_candidate_of_a_further_round_can_still_be_rejected(town,
         rounds.append(await vote.make("/second-round", nominated=[{"name": "Ada"}, {"name": "Bo"}]))
         await rounds[-1].open()
         await rounds[-1].post("/withdraw", question=0, name="Bo")
-    report = await restore_town(town)
+    report = await restore_town(town, pause=False)
     assert "COULD NOT" not in report, report
     for vote in rounds:
         [question] = (await (await repeat_of(vote)).get())["questions"]
@@ -145,7 +145,7 @@ async def test_the_last_candidate_of_a_further_round_can_still_be_rejected(town,
 
 async def test_a_restart_repeats_the_committees_mail_until_the_repeat_is_open(town, committee):
     votes = [await committee.opened(contests=[CHAIR]) for _ in range(2)]
-    await restore_town(town)
+    await restore_town(town, pause=False)
     await until(lambda: len(town.letters(kind="restored")) == 2)
     repeats = [await repeat_of(vote) for vote in votes]
     await repeats[0].open()
@@ -162,17 +162,17 @@ async def test_a_runoff_that_a_withdrawal_has_settled_needs_no_repeat(town, comm
     runoff = await first.make("/second-round")
     await runoff.open()
     await runoff.post("/withdraw", question=0, name="Bo")
-    assert "NEEDS NO REPEAT" in await restore_town(town)
+    assert "NEEDS NO REPEAT" in await restore_town(town, pause=False)
     assert winners(await first.get("/results")) == [["Ada"]]
 
 
 async def test_a_second_restore_gives_the_time_of_its_own_backup(town, committee):
     vote = await committee.opened(contests=[CHAIR])
-    await restore_town(town)
+    await restore_town(town, pause=False)
     repeat = await repeat_of(vote)
     await repeat.patch(opens_at=in_days(1).isoformat())
     first_backup = datetime.fromisoformat((await repeat.open())["backup_until"])
-    await restore_town(town)
+    await restore_town(town, pause=False)
     draft = await repeat.get()
     assert draft["after_restore"] == "repeat" and datetime.fromisoformat(draft["backup_until"]) > first_backup
 
@@ -183,7 +183,7 @@ async def test_everybody_learns_the_cause_and_votes_again(town, committee):
     vote = await committee.opened(contests=[CHAIR], proxies=1)
     await vote.post("/committee", email=observer.email, seat="observer")
     acts = await vote.get("/acts")
-    await restore_town(town)
+    await restore_town(town, pause=False)
     repeat = await repeat_of(vote)
     assert (await vote.get("/acts"), await repeat.get("/acts")) == (acts, {"acts": []})
     assert (await vote.get("/status"))["after_restore"] == "cancelled"
@@ -203,7 +203,7 @@ async def test_everybody_learns_the_cause_and_votes_again(town, committee):
     for held in (vote, repeat):
         text = " ".join((await minutes_text(town.organiser, unb64(held.id))).split())
         assert CAUSE in text and "incomplete" in text
-    await restore_town(town)
+    await restore_town(town, pause=False)
     await town.settled()
     assert len(town.letters(to=observer.email, kind="restored")) == 1
 
@@ -211,7 +211,7 @@ async def test_everybody_learns_the_cause_and_votes_again(town, committee):
 async def test_a_meetings_chair_is_mailed_and_its_minutes_give_the_cause(town, committee):
     vote = await committee.add_vote(await committee.meeting(), contests=[CHAIR])
     await vote.open()
-    await restore_town(town)
+    await restore_town(town, pause=False)
     text = await mail_to(town, town.organiser_account.email, "restored")
     assert f"/manage/#{vote.meeting}" in text and "Its repeat is ready" in text
     assert all(words in text for words in ("additions", "addresses", "changes of dates", "Any notice"))
@@ -228,7 +228,7 @@ async def test_dates_that_passed_while_the_server_was_lost_are_cleared(town, com
     latest = datetime.fromisoformat((await by_mail.get("/acts"))["acts"][-1]["at"])
     await town.settled()
     lost = datetime.now(UTC)
-    await restore_town(town)
+    await restore_town(town, pause=False)
     text = await mail_to(town, town.organiser_account.email, "restored")
     assert "The backup has everything up to" in text
     for vote in (by_mail, Vote(committee, b64(coded.id))):
@@ -247,7 +247,7 @@ async def test_a_scheduled_vote_keeps_its_withdrawals_statements_and_moved_deadl
     await votes[1].post("/statement", name="Ada", text="I can add.")
     await votes[2].post("/deadline", closes_at=DEADLINE.isoformat())
     moved = await votes[2].get()
-    assert "is a draft again" not in await restore_town(town)
+    assert "is a draft again" not in await restore_town(town, pause=False)
     repeats = [await (await repeat_of(vote)).get() for vote in votes]
     assert "Cy" not in repeats[0]["questions"][0]["options"]
     assert "I can add." in str(repeats[1]["questions"])
@@ -262,7 +262,7 @@ async def test_a_refused_repeat_is_reported_and_can_be_made_by_hand(town, commit
 
     with monkeypatch.context() as patches:
         patches.setattr(copying, "copy_roll", refuse)
-        report = await restore_town(town)
+        report = await restore_town(town, pause=False)
     assert "IT COULD NOT BE REPEATED" in report and "the roll is in the way" in report
     assert (await committee.ask("GET", "/elections?status=draft"))["elections"] == []
     assert "could not be prepared" in await mail_to(town, town.organiser_account.email, "restored")
@@ -285,7 +285,7 @@ async def test_the_committee_is_told_about_dates_codes_and_trustees(town, commit
     await (await committee.add_vote(await committee.meeting(), contests=[CHAIR])).open()
     await town.open_for([committee.voters[0].email], opens_at=in_days(1).isoformat())
     later_mixed, _ = await open_mixnet(town, [committee.voters[0].email], n=1, opens_at=in_days(1).isoformat())
-    report = await restore_town(town)
+    report = await restore_town(town, pause=False)
     assert '"Later" had not begun' in report and "COULD NOT" not in report
     draft = await scheduled.get()
     assert (draft["status"], draft["after_restore"], draft["roll_size"]) == ("draft", "redrafted", 3)

@@ -232,6 +232,6 @@ async def test_an_erasure_and_a_restore_raise_no_false_alarm(server, committee):
     assert await leaver.erase() is None
     backup = await back_up_town(server)
     await committee.opened(contests=[CHAIR])
-    await restore_town(server, backup)
+    await restore_town(server, backup, pause=False)
     later = await committee.opened(contests=[CHAIR])
     assert (await audited_elections(server, committee.voters[0])).keys() == {vote.id, later.id}

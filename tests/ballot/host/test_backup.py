@@ -171,15 +171,18 @@ def test_what_is_not_a_whole_backup_with_its_key_changes_nothing(
     tmp_path: Path, data: bytes, key: str, reason: str
 ) -> None:
     with pytest.raises(HostError, match=reason):
-        restore(HostFolder(tmp_path), io.BytesIO(data), key, lambda head: None)
+        restore(HostFolder(tmp_path), io.BytesIO(data), key, lambda head, forecast: True)
     assert not list(tmp_path.iterdir())
 
 
 def test_a_restore_writes_nowhere_else_and_over_nothing(tmp_path: Path) -> None:
     with pytest.raises(HostError, match="outside the folder"):
         restore(
-            HostFolder(tmp_path / "data"), io.BytesIO(sealed({"../../out": b""})), SECRET.lower(), lambda head: None
+            HostFolder(tmp_path / "data"),
+            io.BytesIO(sealed({"../../out": b""})),
+            SECRET.lower(),
+            lambda head, forecast: True,
         )
     with pytest.raises(HostError, match="is not empty"):
-        restore(HostFolder(tmp_path), io.BytesIO(sealed({})), SECRET, lambda head: None)
+        restore(HostFolder(tmp_path), io.BytesIO(sealed({})), SECRET, lambda head, forecast: True)
     assert [file.name for file in tmp_path.iterdir()] == ["data"]

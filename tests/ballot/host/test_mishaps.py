@@ -186,10 +186,11 @@ def test_deleting_one_folder_never_deletes_that_of_the_service(folder, tmp_path,
     assert CliRunner().invoke(host, words).exit_code == 0 and other.has_keys and not folder.path.exists()
 
 
-def test_a_restore_that_waited_at_its_question_spares_one_that_finished_meanwhile(tmp_path, monkeypatch):
-    monkeypatch.setattr(restore, "open_backup", lambda *_: None)
+def test_a_restore_that_was_reading_its_backup_spares_one_that_finished_meanwhile(tmp_path, monkeypatch):
+    monkeypatch.setattr(restore, "open_backup", lambda *_: set_up(folder.path))
+    folder = HostFolder(tmp_path / "data")
     with pytest.raises(HostError, match="is not empty"):
-        restore.restore(folder := HostFolder(tmp_path / "data"), None, "", lambda _: set_up(folder.path))
+        restore.restore(folder, None, "", lambda head, forecast: True)
     assert folder.has_keys and not folder.restoring.exists()
 
 

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 from click.testing import CliRunner, Result
@@ -14,25 +15,25 @@ from ballot.ledger.members.survivor import RecoveryRefused
 from ballot.ledger.store.statefile import Amnesia
 from ballot.local.ports import free_port
 from ballot.node.config import Settings
-from ballot.node.recover import _maybe_running, recoveries_to_accept
+from ballot.node.recover import Forecast, _maybe_running, recoveries_to_accept
 from tests.support.node_settings import settings
 from tests.support.recovered_logs import LAST, recovered
 from tests.world.log import ORIGIN, genesis, members, node_record
 
 
 @pytest.fixture
-def typed(monkeypatch: pytest.MonkeyPatch) -> Callable[..., Result]:
+def typed(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Callable[..., Result]:
     """Runs the command of node 2; `outcome` is what there would be to do, or what refuses it."""
 
     def run(*arguments: str, typed: str = "", outcome: Exception | None = None) -> Result:
         async def recover(
-            _: Settings, *, force: bool, confirm: Callable[[Sequence[str]], bool], restored: bool
+            _: Settings, *, force: bool, confirm: Callable[[Forecast], bool], restored: bool, pause: bool
         ) -> Entry | None:
             if outcome is not None:
                 raise outcome
-            return genesis() if confirm([f"the plan, force {force}"]) else None
+            return genesis() if confirm(Forecast([f"the plan, force {force}"], [f"pause {pause}"])) else None
 
-        monkeypatch.setattr("ballot.node.cli.settings_or_exit", settings)
+        monkeypatch.setattr("ballot.node.cli.settings_or_exit", lambda: replace(settings(), state=tmp_path))
         monkeypatch.setattr("ballot.node.cli.recover", recover)
         return CliRunner().invoke(main, ["node", "recover", *arguments], input=typed)
 
@@ -42,8 +43,8 @@ def typed(monkeypatch: pytest.MonkeyPatch) -> Callable[..., Result]:
 def test_it_shows_what_it_will_do_and_goes_on_when_the_nodes_number_is_typed(typed: Callable[..., Result]) -> None:
     result = typed(typed="2\n")
     assert result.exit_code == 0
-    plan, warning, question, *_ = result.output.splitlines()
-    assert plan == "the plan, force False" and "without --pause" in warning and question.startswith("Type 2 to recover")
+    plan, elections, question, *_ = result.output.splitlines()
+    assert plan == "the plan, force False" and elections == "pause True" and question.startswith("Type 2 to recover")
     assert result.output.splitlines()[-2] == "recovered, entry 1: start node 2"
     assert result.output.splitlines()[-1].startswith("publish the hash of that entry")
 

@@ -18,7 +18,7 @@ from .key_making import KeyMaking
 from .mixing import Mixing, MixTallying
 from .progress import attempt_of
 from .servers_key import servers_seed
-from .state import is_interrupted_mix, turns_of
+from .state import is_decrypted, turns_of
 
 _OPENED_AT = "select opened_at from elections where election = %b"
 _UNFINISHED = """
@@ -62,8 +62,9 @@ class MixnetNodeScheme(NodeScheme):
     async def cancellation_after_restore(
         self, connection: Connection, election: ElectionRow, draft: ElectionDraft
     ) -> CancelInterrupted | None:
-        is_interrupted = await is_interrupted_mix(connection, election.election)
-        return CancelInterrupted(election.election, restored=True) if is_interrupted else None
+        if await is_decrypted(connection, election.election):
+            return None
+        return CancelInterrupted(election.election, restored=True)
 
 
 SCHEME = MixnetNodeScheme()

@@ -12,7 +12,7 @@ from ....voting import tables as t
 from ....voting.election.book import election_of
 from ....voting.state import Place, View
 from ..voting import tables as own
-from ..voting.turns import MixTurns, count_rows, is_interrupted, turn_rows
+from ..voting.turns import MixTurns, count_rows, has_enough_shares, turn_rows
 
 _STEP_TABLE = t.TABLES[own.MixStep.table]
 _STEPS = f"select {quoted(_STEP_TABLE.columns)}, at from mix_steps where election = %b order by step"
@@ -34,10 +34,10 @@ async def turns_of(connection: Connection, election: bytes) -> MixTurns:
     return MixTurns.of(view, election_of(view, election))
 
 
-async def is_interrupted_mix(connection: Connection, election: bytes) -> bool:
-    """Whether a recovery forbids counting this election."""
+async def is_decrypted(connection: Connection, election: bytes) -> bool:
+    """Tells whether the log has enough shares, so that no recovery can change this election's count."""
     view = await load(connection, [t.Election.place(election), *count_rows(election)])
-    return is_interrupted(view, election_of(view, election))
+    return has_enough_shares(view, election_of(view, election))
 
 
 async def steps_of(connection: Connection, election: bytes) -> list[own.MixStep]:
