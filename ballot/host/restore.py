@@ -101,9 +101,9 @@ def restore(
             others = {one.node: (one.name, config.peer_port) for one in head.belongings.config.hosts}
             others.pop(config.node, None)
             settings = replace(servers.node.settings, peers=others)
-            recovery = _recover(settings, partial(confirm, head), force=is_rehearsal, pause=pause)
-            report = asyncio.run(_finish(folder, head, settings, recovery)) if recovery else []
-            accepted = recoveries_to_accept(settings, recovery) if recovery else ""
+            if recovery := _recover(settings, partial(confirm, head), force=is_rehearsal, pause=pause):
+                report = asyncio.run(_finish(folder, head, settings, recovery))
+                accepted = recoveries_to_accept(settings, recovery)
     if recovery is None:
         _remove(set(folder.path.iterdir()) - earlier_files)
         raise HostError("not restored: nothing was changed")

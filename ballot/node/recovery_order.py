@@ -1,6 +1,6 @@
 """Notes in the state folder what the operator confirmed for a recovery, until all of it is done.
 
-The note is written before the recovery's entry. A node that starts with it does the rest first (`settling.py`).
+This order is written before the recovery's entry. A node that starts with it does the rest first (`settling.py`).
 """
 
 import os

@@ -1,11 +1,12 @@
 """Finishes a recovery: settles the elections, and after a restore ends the API keys.
 
-`ballot node recover` and `ballot host restore` do this once the recovery is in the log. If they are interrupted, the
-node does it at its start, before it serves anybody. So every step here can be repeated.
+`ballot node recover` and `ballot host restore` do this once the recovery is in the log. If the first is interrupted,
+the node does it at its start, before it serves anybody. So every step here can be repeated.
 """
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, closing
+from dataclasses import replace
 from pathlib import Path
 
 from psycopg import AsyncConnection
@@ -81,7 +82,7 @@ async def _without_duties(settings: Settings) -> AsyncIterator[Settings]:
     """
     async with await AsyncConnection.connect(settings.dsn, autocommit=True) as connection:
         [last] = await column(connection, "select max(index) from ledger_entry")
-    secluded = _SecludedSettings(**vars(settings) | {"peers": {}, "listen": ("127.0.0.1", 0)})
+    secluded = replace(_SecludedSettings(**vars(settings)), peers={}, listen=("127.0.0.1", 0))
     node = Node(secluded.node_settings(), ElectionMachine(settings.dsn, settings.vault()))
     rpc, client = RpcServer(node), LedgerClient(secluded.socket)
     await node.start()

@@ -62,6 +62,11 @@ def test_anything_else_changes_nothing(typed: Callable[..., Result], answer: str
     assert "recovered, entry" not in result.output
 
 
+@pytest.mark.parametrize(("option", "pause"), [("--pause", True), ("--cancel", False)])
+def test_cancel_is_the_opposite_of_pause(typed: Callable[..., Result], option: str, pause: bool) -> None:
+    assert f"pause {pause}" in typed("--yes", option).output
+
+
 def test_with_yes_it_does_not_ask(typed: Callable[..., Result]) -> None:
     result = typed("--yes", "--force")
     assert result.exit_code == 0
