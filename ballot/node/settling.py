@@ -102,7 +102,7 @@ async def _end_api_keys(services: Services) -> str:
     for command in commands:
         await services.record(command)
     if not commands:
-        return "No API key is left. Any that were made since the backup no longer work."
+        return "No API keys are left. Any that were made since the backup no longer work."
     return f"All API keys have ended ({len(commands)}), as any may have been revoked since. Make new ones."
 
 
