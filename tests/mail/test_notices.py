@@ -101,7 +101,7 @@ def test_an_unknown_zone_is_refused(zone) -> None:
     ],
 )
 def test_the_result_is_told_once_it_is_final(votes, said) -> None:
-    draft = drafted()
+    draft = drafted(questions=[QUESTION | {"rules": {"ties": "lot"}}])
     tally = json.dumps({"questions": count_election(draft.questions, [[vote] for vote in votes])}).encode()
     assert said in text(draft, "result", status="tallied", tally=tally)
     assert said not in text(draft, "result", status="published")

@@ -101,7 +101,7 @@ def test_a_nominee_counts_for_two_reserved_seats():
 
 def test_order_floor_candidates_and_rules_outlast_a_time_without_a_contest():
     people = called(*map(nominee, ("Ada", "Bo", "Cy")))
-    rules = {"seats": 2, "terms": ["long", "short"], "none_of_these": 4}
+    rules = {"seats": 2, "terms": ["long", "short"], "none_of_these": 4, "ties": "open"}
     rules["limits"] = [{"name": "Acme", "candidates": ["Ada", "Bo"], "at_most": 1}]
     chosen = Question("Who?", "schulze", ["Cy", "Ada", "Bo", "Flo", "Nobody"], 5, rules)
     draft = saved(drafted(board(2), people), people, questions=[chosen])
@@ -226,7 +226,8 @@ def test_rewording_respelling_and_translating_change_no_rule_and_no_winner(seed)
 def test_corrections_copies_and_files_keep_seats_votes_and_the_order_of_lists(method, seed):
     rng = random.Random(seed)
     question = decisions.random_contest(rng, method, has_seat_rules=False).question
-    question = replace(question, rules={rule: value for rule, value in question.rules.items() if rule != "replacement"})
+    rules = {rule: value for rule, value in question.rules.items() if rule != "replacement"}
+    question = replace(question, rules={"ties": "lot"} | rules)
     as_questions = amended(EMPTY, DraftChange(questions=[question]))
     original = rng.choice([as_questions, with_contests(EMPTY, [replace(contest_of(question), id="c1")])])
     withdrawn = {option for option in range(len(question.options)) if rng.random() < 0.3}
@@ -243,6 +244,9 @@ def test_corrections_copies_and_files_keep_seats_votes_and_the_order_of_lists(me
     for draft in drafts:
         if not names:
             assert not draft.questions and bool(draft.vacancies) != traits_of(method).has_lists
+            continue
+        if draft.nominees:
+            assert draft.nominees == names and len(names) <= question.seats == draft.contests[0].seats
             continue
         [asked] = decode_draft(encode_draft(draft)).questions
         assert (asked.options, asked.max_choices) == (names, question.max_choices)

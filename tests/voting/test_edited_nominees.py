@@ -65,7 +65,7 @@ def test_the_unopposed_can_be_renamed_and_added_to_but_not_removed():
 
 @pytest.mark.parametrize("rule", ["elected", "yes_no"])
 def test_an_unopposed_nominee_can_get_a_rival(rule):
-    people, question = called(BO, unopposed=rule), Question("Board", "plurality", ["Bo", "Flo"], 1)
+    people, question = called(BO, unopposed=rule), Question("Board", "plurality", ["Bo", "Flo"], 1, {"ties": "decide"})
     draft = saved(drafted(board(1), people), people, questions=[question], unopposed=[])
     assert draft.questions == [question] and not draft.unopposed
 

@@ -116,8 +116,8 @@ def test_nominees_whom_an_earlier_version_declared_elected_stay_elected():
     assert draft.unopposed == [Unopposed("Treasurer", ["Ada", "Bo"])]
 
 
-@pytest.mark.parametrize("settings", [{"rule": None}, {"things": True}])
-def test_things_and_contests_without_the_rule_keep_their_ballot(settings):
+@pytest.mark.parametrize("settings", [{"rule": "ballot"}, {"things": True}])
+def test_things_and_contests_that_ask_for_it_keep_their_ballot(settings):
     assert drafted(office("Ada", "Bo", seats=2, **settings), NO_NOMINATIONS).questions[0].options == ["Ada", "Bo"]
 
 

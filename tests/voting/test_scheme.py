@@ -82,7 +82,7 @@ def plain(monkeypatch):
 
 def test_a_blind_election_names_no_scheme():
     draft = ElectionDraft("Board", [QUESTION], 0, 0)
-    assert encode_draft(amended(draft, DraftChange(scheme="blind"))) == encode_draft(draft)
+    assert b'"scheme"' not in encode_draft(amended(draft, DraftChange(scheme="blind")))
     assert b"scheme" not in encode_draft(draft) + Life().definition
     assert decode_definition(Life().definition).scheme == "blind"
 

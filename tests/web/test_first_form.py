@@ -39,7 +39,7 @@ def test_a_name_survives_every_other_kind_and_joins_no_list_unasked():
         answer(hasUnsortedNames(choose("lists")));
         const { text, method, rules, candidates } = tidyContest(choose("things", "motion", "people"));
         answer([text, method, rules, candidates.map(({ name }) => name)]);"""
-    assert run_in_page(FORM + script, "contests") == [True, ["Which?", "plurality", {"ties": "decide"}, ["Ada"]]]
+    assert run_in_page(FORM + script, "contests") == [True, ["Which?", "plurality", {}, ["Ada"]]]
 
 
 def test_a_look_at_party_lists_keeps_the_method():

@@ -138,6 +138,7 @@ async def test_an_organiser_pastes_lists_and_has_to_choose_the_formula(console):
     [question] = (await vote.get())["questions"]
     assert (question["method"], question["max_choices"]) == ("open_list", 3)
     assert question["rules"] == {
+        "ties": "decide",
         "seats": 5,
         "formula": "sainte_lague",
         "exhausted": "pass_on",

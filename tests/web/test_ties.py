@@ -7,27 +7,27 @@ from ballot.voting.definitions.question import Question
 from tests.support.page_modules import run_in_page
 
 EDITOR = """
-    const { byMethod, newElection, newMotion, ofKind, typedContest, withSeats } =
+    const { byMethod, newElection, newMotion, ofKind, savedContest, withSeats } =
       await import("./web/manage/contests/contest.mjs");
     const { ContestForm } = await import("./web/manage/contests/form.mjs");
-    const { tidyContest } = await import("./web/manage/contests/tidy.mjs");
+    const { questionOf, tidyContest } = await import("./web/manage/contests/tidy.mjs");
     const edit = (contest) => {
       const form = new ContestForm({ draft: {} }, contest, 0, (apply) => apply());
-      const shown = () => answer(tidyContest(contest).rules.ties);
+      const shown = () => answer(questionOf(contest).rules.ties);
       shown();
       return {
         method: (name) => shown(form.change(byMethod(contest, name))),
         seats: (count) => shown(form.change(withSeats(contest, count))),
         kind: (kind) => shown(form.change(ofKind(contest, kind))),
         majority: (needs) => shown(form.set({ needs })),
-        choose: (ties) => shown(form.change({ hasChosenTies: true, rules: { ...contest.rules, ties } })),
+        choose: (ties) => shown(form.set({ ties })),
       };
     };
 """
 
 
 def rules_after(steps):
-    """Returns the rule for ties that would be saved at first, and after each step."""
+    """Returns the rule for ties that the editor shows at first, and after each step."""
     return run_in_page(EDITOR + steps, "contests")
 
 
@@ -45,9 +45,15 @@ def test_a_chosen_rule_stays_even_where_it_meets_the_default():
 
 
 def test_a_copy_keeps_the_lot_and_a_saved_draft_still_follows_the_default():
-    copy = """edit(typedContest({ method: "plurality" })).method("approval");"""
-    saved = """edit(typedContest({ method: "plurality", rules: { ties: "decide" } })).majority(">1/2");"""
+    copy = """edit(savedContest({ method: "plurality" })).method("approval");"""
+    saved = """edit(savedContest({ method: "plurality", default_ties: "decide" })).majority(">1/2");"""
     assert rules_after(copy + saved) == [None, None, "decide", "open"]
+
+
+def test_the_editor_sends_only_a_rule_that_was_chosen():
+    steps = """const contest = newElection();
+        answer(tidyContest(contest).rules); edit(contest).choose("decide"); answer(tidyContest(contest).rules);"""
+    assert rules_after(steps) == [{}, "decide", "decide", {"ties": "decide"}]
 
 
 def test_a_motion_gets_no_rule_for_ties():

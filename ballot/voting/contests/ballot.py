@@ -160,10 +160,10 @@ def question_of(contest: DraftContest) -> Question:
     listed = [candidate for candidate in contest.candidates if not candidate.declared]
     names = {candidate.id: candidate.name for candidate in contest.candidates}
     limits = [limit for limit in contest.limits if not is_empty_cap(limit)]
-    rules = translated(with_limits(contest, limits).rules, names, drop_unknown=True)
+    rules = translated(with_limits(contest, limits).ballot_rules, names, drop_unknown=True)
     for rule in rules.keys() & NUMBERED_RULES:
         rules[rule] = list(names).index(str(contest.rules[rule]))
-    method = contest.method or ("stv" if contest.seats > 1 else "irv")
+    method = contest.counting_method
     fields: dict[str, Any] = {name: getattr(contest, name) for name in SHARED_FIELDS} | {"method": method}
     return Question(
         **fields,

@@ -163,8 +163,8 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
         IfUnopposed | None,
         doc(
             "If there are seats for all its candidates, each faces a `yes_no` vote, is `elected` without one, or "
-            "stands on the ordinary `ballot`. Other seats stay vacant. If it is left out, the ballot is ordinary, and "
-            "needs a candidate for each seat. With `nominations`, the call's rule applies instead."
+            "stands on the ordinary `ballot`. Other seats stay vacant. The default is `yes_no`, unless the ballot "
+            "has an answer that rejects them all. With `nominations`, the call's rule applies instead."
         ),
     ] = None
     yes_no: Annotated[YesNo | None, doc("With `if_unopposed`, what is special about all of its Yes/No votes.")] = None
@@ -175,6 +175,22 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
             "`details`, join the ballot once they could be exceeded."
         ),
     ] = None
+    default_ties: Annotated[
+        Literal["open", "decide"] | None,
+        doc(
+            "The rule for ties while `rules` states none; null for the lot. The server derives it from the method and "
+            "the majority, and ignores what is sent."
+        ),
+    ] = None
+
+    @property
+    def counting_method(self) -> str:
+        return self.method or ("stv" if self.seats > 1 else "irv")
+
+    @property
+    def ballot_rules(self) -> Rules:
+        """Its rules with the default for ties."""
+        return {"ties": self.default_ties} | self.rules if self.default_ties else self.rules
 
     @property
     def limits(self) -> list[SeatLimit]:

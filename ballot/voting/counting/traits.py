@@ -92,6 +92,24 @@ class Traits:
         """A ballot that marks only candidates who are not in the count is not counted as blank."""
         return self.ticks or self.keeps_spoilt_ranks
 
+    @property
+    def default_ties(self) -> Literal["decide"] | None:
+        """The rule for ties of a new election that needs no majority. None leaves them to the lot.
+
+        Only `decide` allows either a second ballot or a ruling. It would stop too many counts that transfer votes.
+        """
+        return "decide" if self.family and not self.transfers else None
+
+    @property
+    def default_ties_with_majority(self) -> Literal["open"] | None:
+        """The same if it needs one. With `decide`, those who tie for a runoff's last place would not all advance."""
+        return "open" if self.family and self.takes_majority else None
+
+    @property
+    def default_if_unopposed(self) -> Literal["yes_no"] | None:
+        """What happens in a new election that has a seat for every candidate."""
+        return "yes_no" if self.family and not self.has_lists else None
+
 
 TRAITS = {
     "motion": Traits("one", None, takes_majority=True, is_motion=True),

@@ -10,12 +10,13 @@ from ..definitions.definition import MAX_TITLE, as_title
 from ..definitions.one_office import OneOffice
 from ..definitions.question import Question
 from ..descriptions import doc
-from ..scheme import DEFAULT_SCHEME, SchemeName
+from ..scheme import SchemeName
 from .draft import ElectionDraft
 from .editing import amended_vote, draft_of
 from .requests import DraftBody, DraftChange, ProxyCap, Threshold, Time
 from .settings import (
     Contact,
+    ExposedVoters,
     Introduction,
     MailLanguage,
     NeedsQuorum,
@@ -63,8 +64,9 @@ class MeetingBody(QuorumBody, frozen=True, forbid_unknown_fields=True, kw_only=T
     place: Detail = ""
     chair: Detail = ""
     minute_taker: Detail = ""
-    scheme: SchemeChoice = DEFAULT_SCHEME
+    scheme: SchemeChoice | msgspec.UnsetType = msgspec.UNSET
     needs_quorum: NeedsQuorum = True
+    exposed_voters: ExposedVoters = 0
     one_office: Annotated[bool, doc("Whoever wins one vote is left out of the later ones.")] = False
 
     @property

@@ -12,7 +12,6 @@ from ..definitions.epochs import LEAST_EPOCH_BALLOTS, LEAST_EPOCH_US
 from ..definitions.unopposed import Unopposed
 from ..descriptions import doc
 from ..proxy import MOST_PROXIES
-from ..scheme import DEFAULT_SCHEME
 from ..trustee import MOST_TRUSTEES
 from .draft import CLAIMS_S, ElectionDraft
 from .settings import (
@@ -20,6 +19,7 @@ from .settings import (
     ClaimsPeriod,
     Contact,
     CountWaits,
+    ExposedVoters,
     Introduction,
     LateVoters,
     MailLanguage,
@@ -99,9 +99,10 @@ class DraftBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     paper: AllowsPaper = False
     count_waits: CountWaits = False
     counts_at: CountingTime = None
-    scheme: SchemeChoice = DEFAULT_SCHEME
+    scheme: SchemeChoice | msgspec.UnsetType = UNSET
     one_office: OneOfficeEach = False
     needs_quorum: NeedsQuorum = False
+    exposed_voters: ExposedVoters = 0
     contests: Contests | msgspec.UnsetType = UNSET
     call: Annotated[PlannedCall | msgspec.UnsetType, doc("For the contests that take nominations.")] = UNSET
 
@@ -134,6 +135,7 @@ class DraftChange(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     named: Annotated[bool, msgspec.Meta(description=_NAMED)] | msgspec.UnsetType = msgspec.UNSET
     one_office: OneOfficeEach | msgspec.UnsetType = msgspec.UNSET
     needs_quorum: NeedsQuorum | msgspec.UnsetType = msgspec.UNSET
+    exposed_voters: ExposedVoters | msgspec.UnsetType = UNSET
     unopposed: Annotated[list[Unopposed] | msgspec.UnsetType, doc("Who is elected without a vote.")] = msgspec.UNSET
     contests: Contests | msgspec.UnsetType = UNSET
     question_ids: Annotated[

@@ -2,6 +2,8 @@
 
 from typing import Annotated
 
+from msgspec import Meta
+
 from ..definitions.language import Language
 from ..definitions.one_office import OneOffice
 from ..definitions.way import Way
@@ -37,7 +39,22 @@ AllowsPaper = Annotated[
     bool, doc("Members may vote on paper. The committee ticks them off, and enters their ballots after the close.")
 ]
 
-SchemeChoice = Annotated[SchemeName, doc("How ballots are cast and kept secret. `open` is a named vote.")]
+BallotScheme = Annotated[SchemeName, doc("How ballots are cast and kept secret. `open` is a named vote.")]
+SchemeChoice = Annotated[
+    SchemeName | None,
+    doc(
+        "How ballots are cast and kept secret. `open` is a named vote. Without a choice, or with null, it is `blind` "
+        "until the first trustee is invited, and then `mixnet`."
+    ),
+]
+ExposedVoters = Annotated[
+    int,
+    Meta(ge=0, lt=2**31),
+    doc(
+        "The vote is secret, except for up to so many voters whose weight and group fewer than five share. They must "
+        "be fewer than half of each question's voters, and each of them is told."
+    ),
+]
 ClaimsPeriod = Annotated[int, doc("For how many seconds after the close an unused credential can be claimed.")]
 CountWaits = Annotated[
     bool,

@@ -20,6 +20,7 @@ from ..contests.ballot import (
     with_marks_fitted,
     with_nominees,
 )
+from ..contests.defaults import with_default_if_unopposed
 from ..contests.entering import as_listed, with_ids, without_nominees
 from ..contests.model import (
     NO_NOMINATIONS,
@@ -48,6 +49,15 @@ from .repeated_rounds import EarlierQuestion, as_decided
 
 Purpose = Literal["correction", "copy"]
 """A meeting's repeat is a correction, and the saved file is a copy."""
+_NOT_COPIED = (
+    "named_votes",
+    "first_round",
+    "across_meeting",
+    "needs_quorum",
+    "continues",
+    "procedural",
+    "exposed_voters",
+)
 
 
 @dataclass(frozen=True)
@@ -165,8 +175,7 @@ def new_draft(original: Original, purpose: Purpose, change: DraftChange | None =
     settings = replace(original.held, derived_from=UNSET)
     contests = [_with_statements(contest, original, places) for contest in _with_nominees_typed(original, purpose)]
     if purpose == "copy":
-        unrelated = ("own_scheme", "named_votes", "first_round", "across_meeting", "needs_quorum", "continues")
-        settings = replace(settings, **dict.fromkeys(unrelated, UNSET), procedural=UNSET)
+        settings = replace(settings, **dict.fromkeys(_NOT_COPIED, UNSET), own_scheme=settings.own_scheme or UNSET)
         contests = list(_for_next_time(without_candidates(contests, gone), original))
         return amended(with_contests(settings, contests), change)
     if change.contests is not UNSET:
@@ -326,6 +335,8 @@ def without_candidates(contests: Sequence[DraftContest], gone: set[CandidateId])
         elif contest.has_lists:
             remaining += [with_candidates(contest, candidates)] if people else []
         elif contest.continues is None and not contest.is_about_things:
+            rule = with_default_if_unopposed(replace(contest, candidates=candidates)).if_unopposed
+            contest = replace(contest, if_unopposed=rule)
             is_short = people < contest.seats and NO_NOMINATIONS.rule_for(contest) is None
             remaining.append(_among(replace(contest, if_unopposed="ballot") if is_short else contest, candidates))
         elif people:
@@ -378,4 +389,4 @@ def _for_next_time(contests: Sequence[DraftContest], original: Original) -> Iter
             replace(candidate, earlier_name="", person=renamed.get(candidate.person, candidate.person))
             for candidate in contest.candidates
         ]
-        yield replace(contest, candidates=candidates, continues=None, unstated_limits=None)
+        yield with_default_if_unopposed(replace(contest, candidates=candidates, continues=None, unstated_limits=None))

@@ -17,7 +17,7 @@ from .copies import Original, as_stored, new_draft, without_candidates
 
 
 def copied_settings(settings: ElectionDraft, title: str | None) -> ElectionDraft:
-    """Returns the draft of a meeting's list without its dates and its code file."""
+    """Returns the draft of a meeting's list without its dates, its code file and its exception to secrecy."""
     return replace(
         settings,
         title=settings.title if title is None else title,
@@ -25,6 +25,7 @@ def copied_settings(settings: ElectionDraft, title: str | None) -> ElectionDraft
         closes_us=0,
         counts_us=settings.counts_us and 0,
         organiser_key=UNSET,
+        exposed_voters=UNSET,
     )
 
 

@@ -56,7 +56,7 @@ async def test_a_replacement_brings_back_the_points_of_the_last_rank(committee):
     [chair] = (await vote.get("/reissue"))["contests"]
     chair["candidates"].append({"name": "Di"})
     [asked] = (await vote.post("/reissue", contests=[chair], mail=False))["questions"]
-    assert (asked["max_choices"], asked["rules"]) == (3, settings["rules"])
+    assert (asked["max_choices"], asked["rules"]) == (3, settings["rules"] | {"ties": "decide"})
 
 
 async def test_a_forgotten_candidate_needs_the_same_majority_as_the_nominees(committee):
@@ -76,6 +76,7 @@ async def test_a_forgotten_candidate_needs_the_same_majority_as_the_nominees(com
         "method": "approval",
         "rules": auditors["rules"],
         "nominations": terms,
+        "default_ties": "decide",
     }
 
 

@@ -10,6 +10,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import commands as c
 from ballot.voting.definitions.question import About, Question
 from ballot.voting.drafts.documents import encode_ballot, encode_draft
+from ballot.voting.drafts.draft import ElectionDraft
 from ballot.voting.drafts.editing import draft_of
 from ballot.voting.drafts.requests import DraftBody
 from ballot.voting.election.nominations import CallForNominations
@@ -226,7 +227,7 @@ async def with_stored_copy(town, statement):
     society, organiser = await Society().begin(town, TREASURER), town.organiser_account.id
     await society.nominations("DELETE")
     election, text = unb64(society.id), CallText([OpenPosition("Treasurer")], "elected").encode()
-    draft = draft_of(DraftBody("AGM", [Question("Treasurer", "irv", [ADA], 1, about=[About(statement)])]))
+    draft = ElectionDraft("AGM", [Question("Treasurer", "irv", [ADA], 1, about=[About(statement)])], 0, 0)
     assert not await submit(town, c.AmendElection(secrets.token_bytes(16), election, organiser, encode_draft(draft)))
     assert not await submit(
         town, CallForNominations(secrets.token_bytes(16), election, organiser, 0, 2**52, 1, 0, text, 0)

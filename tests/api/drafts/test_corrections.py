@@ -71,14 +71,15 @@ async def test_a_reserved_seat_stays_open_after_its_only_candidate_has_withdrawn
 
 
 async def test_three_seats_stay_three_when_two_candidates_are_left(committee):
-    vote = await committee.opened(questions=[question("Board", "Ada", "Bo", "Cy", seats=3)])
-    await vote.post("/withdraw", question=0, name="Cy")
+    vote = await committee.opened(questions=[question("Board", "Ada", "Bo", "Cy", "Ed", seats=3)])
+    for name in ("Cy", "Ed"):
+        await vote.post("/withdraw", question=0, name=name)
     vote = await corrected(vote)
     assert (await vote.get())["vacancies"] == [{"position": "Board", "seats": 1}]
     [board] = (await vote.get("/reissue"))["contests"]
     board["candidates"].append({"name": "Di"})
     vote = await corrected(vote, contests=[board])
-    assert winners(await vote.count({"Ada": 5, "Bo": 3, "Di": 1})) == [["Ada", "Bo", "Di"]]
+    assert winners(await vote.count(5, 6, 7)) == [["Ada"], ["Bo"], ["Di"]]
 
 
 @pytest.mark.parametrize(
@@ -103,7 +104,7 @@ async def test_a_limit_that_restricted_nobody_holds_for_a_forgotten_candidate(co
 async def test_a_program_can_still_take_a_limit_out_of_its_questions(committee):
     vote = await committee.opened(contests=[BOARD | {"candidates": [*STAFF, employee("Eve", "Acme")]}])
     vote = await corrected(vote, questions=[question("Board", "Ada", "Bo", "Cy", "Eve", seats=2)])
-    assert (await vote.get())["questions"][0]["rules"] == {"seats": 2}
+    assert (await vote.get())["questions"][0]["rules"] == {"seats": 2, "ties": "decide"}
 
 
 @pytest.mark.parametrize("is_while_copying", [False, True])

@@ -81,7 +81,7 @@ async def test_a_cap_outlasts_its_last_member(committee):
     vote = await committee.opened(questions=[question("Board", *EMPLOYERS, seats=2, limits=[cap])])
     await vote.post("/withdraw", name="Di")
     vote = await vote.make("/reissue", mail=False)
-    assert (await vote.get())["questions"][0]["rules"] == {"seats": 2}
+    assert (await vote.get())["questions"][0]["rules"] == {"seats": 2, "ties": "decide"}
     vote = await committee.draft(**await vote.get("/file"))
     assert [(limit["name"], limit["restricts"]) for limit in (await vote.post("/review"))["limits"]] == [
         ("Staff", False)

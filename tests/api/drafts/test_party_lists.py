@@ -32,8 +32,10 @@ def council(form="contests", method="closed_list", rules=None, **fields):
 
 
 def essence(view):
+    """Returns what a request and its draft must share. A request may leave the rule for ties to the server."""
     [question] = view["questions"]
-    return {field: question[field] for field in ("method", "options", "max_choices", "rules")}
+    rules = {"ties": "decide"} | question["rules"]
+    return {field: question[field] for field in ("method", "options", "max_choices")} | {"rules": rules}
 
 
 async def test_contests_name_their_candidates_by_id_and_get_no_defaults(committee):
@@ -115,8 +117,8 @@ async def test_corrections_copies_and_files_keep_seats_votes_and_order(committee
     for name in ("Kai", "Ines"):
         await vote.post("/withdraw", name=name)
     expected["options"] = ["Jan"]
-    if method == "cumulative":
-        expected["rules"] = {}  # As with approval, the other seat is recorded as vacant.
+    if method == "cumulative":  # As with approval, he faces Yes and No, and the other seat is recorded as vacant.
+        expected |= {"method": "motion", "options": ["Yes", "No"], "max_choices": 1, "rules": {"ties": "decide"}}
     else:
         expected["rules"]["lists"] = [{"name": "Harbour", "candidates": ["Jan"]}]
     copy = await vote.make("/copy")

@@ -107,7 +107,9 @@ async def test_each_question_keeps_the_base_of_its_majority(committee):
     )
     await first.count(*[{"Ada": 4, "Bo": 2, "Cy": 1}] * 2)
     second = await first.post("/second-round", needs=">1/2")
-    assert [asked["rules"] for asked in second["questions"]] == [{"needs": ">1/2"} | base for base in bases]
+    assert [asked["rules"] for asked in second["questions"]] == [
+        {"needs": ">1/2", "ties": "open"} | base for base in bases
+    ]
 
 
 async def test_new_candidates_for_a_reserved_seat_are_no_change_of_the_rules(committee, tmp_path):

@@ -127,7 +127,7 @@ async def test_a_yes_no_ballot_becomes_an_election_when_a_rival_returns(committe
     await repeat.post("/cancel")
     await first.post("/rulings/take-back", number=2, reason="A mistake.")
     [asked] = (await (await repeat.make("/repeat")).open())["questions"]
-    assert (asked["method"], asked["options"], asked["rules"]) == ("approval", ["Ada", "Bo"], {})
+    assert (asked["method"], asked["options"], asked["rules"]) == ("approval", ["Ada", "Bo"], {"ties": "decide"})
 
 
 async def test_whoever_declined_in_an_annulled_round_stays_out(town):

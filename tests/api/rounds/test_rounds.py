@@ -43,6 +43,7 @@ async def hold(town, election, voters, answers):
     await town.counted(election)
 
 
+@pytest.mark.small_classes
 async def test_a_runoff_for_one_class_has_only_its_voters(town):
     organiser, voters = town.organiser, [await town.voter() for _ in range(4)]
     first = await organiser.draft("Parents", [replace(TIE, groups=[group]) for group in "BA"])

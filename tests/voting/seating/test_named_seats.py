@@ -72,7 +72,7 @@ def test_the_rule_for_ties_says_who_is_representative():
 
 def test_two_nominees_for_two_offices_need_a_vote():
     draft = drafted(POSITION, called(nominee("Ada"), nominee("Bo")))
-    assert [question.rules for question in draft.questions] == [RULES] and not draft.unopposed
+    assert [question.rules for question in draft.questions] == [RULES | {"ties": "decide"}] and not draft.unopposed
     assert rules_version_of(draft.questions) == 6
     typed = DraftContest("5a", "approval", list(map(DraftCandidate, ("Ada", "Bo"))), rules=RULES, unopposed=True)
     with pytest.raises(DefinitionError, match="not all candidates can have the same seat"):

@@ -22,7 +22,7 @@ ROWS_AND_COLUMNS = [
 
 
 def board(names="ABC", **rules):
-    return Question("Board?", "approval", list(names), 2, {"seats": 2} | rules)
+    return Question("Board?", "approval", list(names), 2, {"seats": 2, "ties": "lot"} | rules)
 
 
 @pytest.mark.parametrize(

@@ -20,6 +20,7 @@ import {
 } from "./contest.mjs";
 import { isInDoubt, mentionsNominee, sameKey } from "./people.mjs";
 import { isFittedByNodes, pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
+import { tiesOf } from "./ties.mjs";
 
 /**
  * @import { Contest, Rules } from "./contest.mjs"
@@ -75,7 +76,7 @@ export const takesConditions = (contest) => traitsOf(contest.method).marking ===
 
 /** Whether one round may leave it undecided. @param {Contest} contest */
 export const canStayOpen = (contest) =>
-  conditionsOf(contest).length > 0 || contest.rules.quota_required || (contest.rules.ties ?? "lot") !== "lot";
+  conditionsOf(contest).length > 0 || contest.rules.quota_required || tiesOf(contest) !== "lot";
 
 const NOT_WITH_HEAPED_VOTES = ["none", "abstention_ceiling", "write_ins"];
 const NOT_WITH_LISTS = [

@@ -6,7 +6,7 @@ import { MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { methodsWith, traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { LIST_RULES, tidyRules } from "./tidy.mjs";
-import { defaultTies, withDefaultTies } from "./ties.mjs";
+import { serversTies } from "./ties.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -20,10 +20,10 @@ import { defaultTies, withDefaultTies } from "./ties.mjs";
  * @typedef {{id: string, text: string, method: string, candidates: Candidate[], max_choices: number, rules: Rules,
  *   grades: string[], write_ins: number, full_text: string, shuffle: boolean, groups: string[], details: Detail[],
  *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot",
- *   yes_no?: Record<string, any>, nominee?: string, aside?: Contest, hasChosenTies?: boolean,
+ *   yes_no?: Record<string, any>, nominee?: string, aside?: Contest, followsDefaultTies?: boolean,
  *   previousMethod?: string, savedText?: string}} Contest `savedText`: the question about its nominee before it was edited.
- *   `aside` is what it was before it became a motion, or stopped being one. `hasChosenTies`: its rule for ties no longer
- *   follows the default.
+ *   `aside` is what it was before it became a motion, or stopped being one. `followsDefaultTies`: unless its rules state
+ *   one, it has the server's rule for ties. Otherwise it was stored with the lot.
  * @typedef {"motion" | "people" | "things"} Kind
  * @typedef {Kind | "lists"} Subject What the organiser says is decided. Lists are a way to elect people.
  */
@@ -105,13 +105,14 @@ export const isBegun = (contest) =>
 
 /** With all that the API leaves out. @param {any} saved @returns {Contest} */
 export function typedContest(saved) {
-  const { nominations, details = [], rules = {}, method, ...rest } = structuredClone(saved);
+  const { nominations, details = [], rules = {}, method, default_ties: _, ...rest } = structuredClone(saved);
   const { details: asked = details, ...terms } = nominations ?? {};
   const empty = { text: "", candidates: [], max_choices: 0, grades: [], write_ins: 0, full_text: "", groups: [] };
   return {
     id: newId(),
     shuffle: false,
     unopposed: false,
+    followsDefaultTies: true,
     ...empty,
     ...rest,
     ...(rest.nominee && { savedText: rest.text }),
@@ -122,11 +123,23 @@ export function typedContest(saved) {
   };
 }
 
-export function newElection(text = "") {
-  const method = "plurality";
-  const rules = { ties: defaultTies({ method }) };
-  return typedContest({ text, method, rules, candidates: emptyLines(), if_unopposed: "yes_no" });
+/** Reads a contest of a saved draft, with the defaults that the server will give it. @param {Schemas["DraftContest"]} saved @returns {Contest} */
+export function savedContest(saved) {
+  const contest = typedContest(saved);
+  if (saved.continues !== undefined) return { ...contest, followsDefaultTies: false }; // It has those of its first round.
+  const followsDefaultTies = Boolean(saved.default_ties || contest.rules.ties) || !serversTies(contest);
+  const hasRivals = standing(contest).length > seatsOf(contest);
+  return { ...(hasRivals ? withDefaultIfUnopposed(contest) : contest), followsDefaultTies };
 }
+
+/** @param {Contest} contest @returns {Contest} */
+function withDefaultIfUnopposed(contest) {
+  const rule = /** @type {Contest["if_unopposed"]} */ (traitsOf(contest.method).defaultIfUnopposed);
+  return rule ? { if_unopposed: rule, ...contest } : contest;
+}
+
+export const newElection = (text = "") =>
+  withDefaultIfUnopposed(typedContest({ text, method: "plurality", candidates: emptyLines() }));
 
 export const usualAnswers = () => [...t("kind.motion.options").split("|"), t("motion.abstain.option")];
 
@@ -145,7 +158,7 @@ export function ofKind(contest, kind) {
   const switched = isAlike
     ? contest
     : { ...other, id, text, full_text, groups, aside: { ...contest, aside: undefined } };
-  const changed = withDefaultTies(switched, withFittingMethod(switched, kind));
+  const changed = withFittingMethod(switched, kind);
   const things = kind === "things" || undefined;
   return { ...changed, rules: withRules(changed.rules, { ...quorumRules(contest), things }) };
 }

@@ -5,7 +5,7 @@ import { branding } from "../../ui/branding.mjs";
 import { currentLanguage } from "../../ui/i18n.mjs";
 import { tidyText } from "../../ui/tidy.mjs";
 import { inAWeek, ownZone } from "../parts/clock.mjs";
-import { isBegun, typedContest } from "./contest.mjs";
+import { isBegun, savedContest } from "./contest.mjs";
 import { tidyContest } from "./tidy.mjs";
 
 /**
@@ -17,6 +17,8 @@ import { tidyContest } from "./tidy.mjs";
  */
 
 const TEXTS = ["title", "organised_by", "contact", "description"];
+/** These fields of a draft belong to each vote, and not to the meeting. */
+const OF_A_VOTE = ["contests", "late_voters", "paper", "k", "count_waits", "counts_at", "closes_at", "named"];
 
 /** What most clubs want. With many voters some address is always wrong, so the roll may be mended while the vote is open. */
 const usualRules = () => ({
@@ -40,6 +42,8 @@ export function blank(contact = "") {
   return { ...texts, ...usualRules(), time_zone: ownZone(), contests: [] };
 }
 
+export const blankMeeting = (contact = "") => ({ ...blank(contact), needs_quorum: true });
+
 /** What can be typed about an election, from what a node says of it. @returns {Draft} */
 export function draftOf(election) {
   const fields = Object.fromEntries([...TEXTS, ...RULES].map((name) => [name, election[name]]));
@@ -48,7 +52,7 @@ export function draftOf(election) {
     ...(election.meeting && { named: election.named }),
     time_zone: election.time_zone ?? ownZone(),
     one_office: Boolean(election.one_office),
-    contests: (election.contests ?? []).map(typedContest),
+    contests: (election.contests ?? []).map(savedContest),
   };
 }
 
@@ -59,11 +63,16 @@ export function bodyOf(draft) {
   return {
     ...texts,
     ...rules,
+    scheme: draft.scheme === DEFAULT_SCHEME ? null : draft.scheme, // The server lets it follow the trustees.
     ...(draft.named !== undefined && { named: draft.named }),
     time_zone: draft.time_zone ?? ownZone(),
     contests: draft.contests.filter(isBegun).map(tidyContest),
   };
 }
+
+/** Returns the fields of POST /api/meetings that a draft has. @returns {any} */
+export const meetingBodyOf = (draft) =>
+  Object.fromEntries(Object.entries(bodyOf(draft)).filter(([name]) => !OF_A_VOTE.includes(name)));
 
 /** The fields of POST …/reissue. What was not edited is left out, so a colleague's change to it stands. */
 export function correctionBody(original, draft) {

@@ -5,7 +5,6 @@ import { field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { checkbox } from "../parts/choices.mjs";
 import { withRules } from "./contest.mjs";
-import { withDefaultTies } from "./ties.mjs";
 
 /**
  * @import { Contest, Rules } from "./contest.mjs"
@@ -43,7 +42,7 @@ export class ContestForm {
   /** @param {Partial<Contest>} changes */
   change(changes) {
     const { contest } = this;
-    this.onChange(() => Object.assign(contest, withDefaultTies(contest, { ...contest, ...changes })));
+    this.onChange(() => Object.assign(contest, changes));
   }
 
   /** A rule that is set to undefined is removed. @param {Rules} changes */

@@ -23,9 +23,9 @@ import {
   newElection,
   newId,
   quorumRules,
+  savedContest,
   seatsOf,
   standing,
-  typedContest,
   withRules,
 } from "./contest.mjs";
 import { ContestForm, NO_ROLL, numbers } from "./form.mjs";
@@ -229,7 +229,7 @@ export class Screen extends Component {
     if (!contest.nominations || isSample || count > seatsOf(contest)) return [questionOf(contest)];
     const { contests, questions, question_ids: ids } = this.election;
     const saved = contests?.find(({ id }) => id === contest.id);
-    const isSaved = saved && JSON.stringify(tidyContest(typedContest(saved))) === JSON.stringify(tidyContest(contest));
+    const isSaved = saved && JSON.stringify(tidyContest(savedContest(saved))) === JSON.stringify(tidyContest(contest));
     return isSaved ? questions.filter((_, at) => ids?.[at].contest === contest.id) : [];
   }
 

@@ -22,7 +22,7 @@ import { newPart, spliced } from "./form.mjs";
 import { addRounds, majorityFields, quorumFields, quorumOf, readBack, roundFields } from "./majority.mjs";
 import { SHARING_RULES } from "./sharing.mjs";
 import { questionOf, tidyRules } from "./tidy.mjs";
-import { tieRules, tieSentence } from "./ties.mjs";
+import { tieRules, tieSentence, tiesOf } from "./ties.mjs";
 
 /**
  * @import { Contest, Detail, Rules } from "./contest.mjs"
@@ -108,11 +108,9 @@ function defaultOptionFields(form) {
 function tieFields(form) {
   const { contest } = form;
   if (!isElection(contest)) return html`<p id="ties-${form.number}" tabindex="-1">${t("rule.ties.decide")}</p>`;
-  const choose = (/** @type {string} */ ties) =>
-    form.change({ hasChosenTies: true, rules: withRules(contest.rules, { ties }) });
-  return form.field("ties", t("field.ties"), contest.rules.ties ?? "lot", choose, {
+  return form.field("ties", t("field.ties"), tiesOf(contest), (ties) => form.set({ ties }), {
     hint: tieSentence(contest),
-    options: menu("electing.ties", [...new Set([...tieRules(contest), contest.rules.ties ?? "lot"])]),
+    options: menu("electing.ties", [...new Set([...tieRules(contest), tiesOf(contest)])]),
   });
 }
 

@@ -5,6 +5,7 @@ import { conditionsOf, readShare, SHORT_FORM } from "../../lib/counting/conditio
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { tidyText } from "../../ui/tidy.mjs";
 import { typedAmount } from "./amounts.mjs";
+import { tiesOf } from "./ties.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -139,7 +140,7 @@ export const isFittedByNodes = ({ nominations, unopposed, if_unopposed: rule, ru
 /** Trimmed, and without empty lines. @param {Contest} contest @returns {Contest} */
 export function tidyContest({
   aside: _aside,
-  hasChosenTies: _ties,
+  followsDefaultTies: _ties,
   previousMethod: _method,
   savedText: _text,
   ...contest
@@ -189,13 +190,14 @@ export function questionOf(typed) {
   const reference = (key, rule) =>
     NUMBERED_RULES.includes(rule) ? listed.findIndex(({ id }) => id === key) : names.get(key);
   const { marking, repeatsMarks } = traitsOf(method);
+  const ties = tiesOf(typed);
   const usual = ["one", "list"].includes(marking) ? 1 : listed.length;
   return {
     text,
     method: /** @type {Schemas["Question"]["method"]} */ (method),
     options: listed.map(({ name }) => name),
     max_choices: repeatsMarks ? most : Math.min(most, listed.length + write_ins) || usual,
-    rules: translated(rules, reference),
+    rules: { ...(ties !== "lot" && { ties }), ...translated(rules, reference) },
     grades,
     write_ins,
     declared: candidates.filter(({ declared }) => declared).map(({ name }) => name),

@@ -16,7 +16,7 @@ import { traitsOf } from "../../lib/counting/traits.mjs";
 /** The items of these lists have ids. */
 const LISTS = ["contests", "candidates", "details"];
 /** These fields only serve the editor. */
-const UNSAVED = ["aside", "typedOver", "isRespelled", "hasChosenTies", "previousMethod", "savedText"];
+const UNSAVED = ["aside", "typedOver", "isRespelled", "followsDefaultTies", "previousMethod", "savedText"];
 const FOR_ANY_METHOD = /^(quorum|abstention|ties|limits|terms|seat_names|reserves|things)/;
 
 /** Spaces at the ends are not saved, and neither is the difference between empty and missing. @param {unknown} value @returns {unknown} */

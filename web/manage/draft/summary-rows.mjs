@@ -9,7 +9,7 @@ import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { listSentences, majoritySentence, worded } from "../../ui/rules.mjs";
-import { hasLists, listsOf, typedContest } from "../contests/contest.mjs";
+import { hasLists, listsOf, savedContest } from "../contests/contest.mjs";
 import { questionOf } from "../contests/tidy.mjs";
 import { closing } from "../dashboard/figures.mjs";
 import { keptList } from "../parts/keep.mjs";
@@ -41,7 +41,7 @@ function contestLine(contest, isFurtherRound) {
 /** @param {Desk} desk @returns {Row} */
 export function questionsRow({ election }) {
   const text = (election.contests ?? []).map((contest) =>
-    contestLine(typedContest(contest), Boolean(election.first_round)),
+    contestLine(savedContest(contest), Boolean(election.first_round)),
   );
   return { screen: "questions", label: t("stage.questions"), text };
 }

@@ -6,7 +6,7 @@ import { backLink, moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { typedAmount, typedShare } from "../contests/amounts.mjs";
-import { blank, bodyOf, changes } from "../contests/draft.mjs";
+import { blankMeeting, changes, meetingBodyOf } from "../contests/draft.mjs";
 import { languageField, textField } from "../draft/about.mjs";
 import { checkbox, menu } from "../parts/choices.mjs";
 import { fromField, isSkipped, toField } from "../parts/clock.mjs";
@@ -17,8 +17,6 @@ import { begunSittings, isFirstQuorumFixed } from "./sittings.mjs";
 import { moveToMeeting, typedAtStart } from "./to-meeting.mjs";
 
 const DETAILS = ["place", "chair", "minute_taker"];
-/** These fields of a draft belong to each vote, and not to the meeting. */
-const OF_A_VOTE = ["contests", "late_voters", "paper", "k", "count_waits", "counts_at", "closes_at", "named"];
 
 const placeField = ({ number }) => `place-${number}`;
 
@@ -32,7 +30,7 @@ export class Screen {
     const places = Object.fromEntries(
       begunSittings(desk.meeting).map((sitting) => [placeField(sitting), sitting.place]),
     );
-    const draft = desk.draft ?? { ...blank(api.user.email), title: this.#typed?.title ?? "", needs_quorum: true };
+    const draft = desk.draft ?? { ...blankMeeting(api.user.email), title: this.#typed?.title ?? "" };
     this.desk = desk;
     // It has all of a new meeting. Of one that exists, it has only what is not in the draft, which is edited at the desk.
     /** @type {Form<Record<string, any>>} */
@@ -142,8 +140,7 @@ export class Screen {
 
   async #save(details, quorum) {
     const { desk, draft } = this;
-    const fields = () => filtered(bodyOf(draft), (name) => !OF_A_VOTE.includes(name));
-    if (!desk.meeting) return api.post("/api/meetings", { ...fields(), ...details, ...quorum });
+    if (!desk.meeting) return api.post("/api/meetings", { ...meetingBodyOf(draft), ...details, ...quorum });
     await desk.save();
     if (Object.keys(details).length) await api.patch(`${desk.meetingPath}/details`, details);
     await this.#saveLaterPlaces();

@@ -128,7 +128,7 @@ export function roundFields(desk, id, results) {
     });
   const asksMajority =
     open.every((number) => traitsOf(questions[number].method).takesMajority) && (!isPreset || form.values.field);
-  const isChanged = Object.keys(changesTo(id)).length > 0;
+  const isChanged = Object.keys(roundBody(id)).length > 0;
   const summary = isPreset || !asksMajority ? "round" : "round.usual";
   /** @param {number} number */
   const announced = (number) => {
@@ -168,11 +168,8 @@ export function withdrawalButton(results) {
 const tidyAnswers = (answers = {}) =>
   Object.fromEntries(Object.entries(answers).map(([detail, answer]) => [detail, tidyText(answer)]));
 
-/** The fields of POST …/second-round. @param {string} id */
-export const roundBody = (id) => ({ ...changesTo(id), decide_ties: true });
-
-/** What the organiser has changed about the round. @param {string} id */
-function changesTo(id) {
+/** Returns the fields of POST …/second-round: what the organiser has changed about the round. @param {string} id */
+export function roundBody(id) {
   const { field: standing, needs, names, limits, details } = plans.get(id)?.values ?? BLANK;
   const nominated = Object.entries(names).flatMap(([question, typed]) =>
     namesIn(typed).map((name) => ({

@@ -8,7 +8,7 @@ import { asWritten, button } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { tieRules, tieSentence } from "../../contests/ties.mjs";
+import { tieRules, tieSentence, tiesOf } from "../../contests/ties.mjs";
 import { Edit } from "../../draft/edit.mjs";
 import { radioButtons } from "../../parts/choices.mjs";
 import { Dialog } from "../../parts/dialog.mjs";
@@ -74,6 +74,6 @@ export class TieRule {
       edit.typed();
     });
     return html`<fieldset><legend>${asWritten(contest.text)}</legend>
-      ${radioButtons(`tie-rule-${number}`, options, contest.rules.ties ?? "lot", choose)}</fieldset>`;
+      ${radioButtons(`tie-rule-${number}`, options, tiesOf(contest), choose)}</fieldset>`;
   }
 }
