@@ -40,6 +40,8 @@ SchemeName = Literal["blind", "mixnet", "open"]
 SCHEME_NAMES: tuple[SchemeName, ...] = get_args(SchemeName)
 DEFAULT_SCHEME: SchemeName = "blind"
 """Drafts, definitions and tables leave this one out."""
+TRUSTEE_SCHEME: SchemeName = "mixnet"
+"""A draft gets this one with its first trustee. Under the default one, trustees hide no vote from the operator."""
 
 
 class SchemeError(Exception):

@@ -35,7 +35,7 @@ from .agenda import change_agenda
 from .amending import encoded, record_new_draft
 from .attachments import copy_attachments
 from .calls import prepare_call
-from .copying import call_of, invite_trustees_again, require_organiser_role
+from .copying import call_of, invite_trustees_again, require_organiser_role, settle_scheme_of_copy
 from .meeting_sync import in_meeting, pass_on
 from .meetings import add_to_agenda
 from .originals import source_draft
@@ -96,6 +96,7 @@ async def copy_meeting(services: Services, req: Request, user: bytes, source: by
         await copy_roll(services, source, copy, user, with_keys=False)
     if agenda.substitutions:
         left_behind.append("replaced_members")
+    settings = await settle_scheme_of_copy(services, user, row, copy, settings)
     await invite_trustees_again(services, partial(derive_id, req, user), user, row, copy, settings)
     await pass_on(services, copy, user)
     return MeetingCopy(copy, left_behind)

@@ -201,6 +201,12 @@ class Town:
             await self.organiser.upload_roll(election, [voter.account.email for voter in voters])
         return election
 
+    async def invite_blind_trustee(self, election: bytes, email: str, name: str) -> dict[str, Any]:
+        """Invites a trustee who only locks the ballots, and does not shuffle them."""
+        if not (await self.organiser.trustees(election))["invited"]:
+            await self.organiser.amend(election, {"scheme": "blind"})
+        return await self.organiser.invite_trustee(election, email, name)
+
     async def open_for(
         self,
         emails: Sequence[str] | Mapping[str, int],

@@ -134,7 +134,7 @@ export class Screen extends Component {
   #line(invited) {
     const { email, trustee } = invited;
     const print = trustee.fingerprint && !this.#progress ? trustee.fingerprint.slice(0, 16) : "";
-    const again = () => this.#change(() => this.#invite(email ?? "", trustee.name));
+    const again = () => this.#invite(email ?? "", trustee.name);
     const tools = html`<span class="tools">${trustee.status === "invited" ? this.#link("trustees.again", again) : nothing}
       ${this.#link("remove", () => this.#askToWithdraw(invited))}</span>`;
     const [kind, label] = this.#standing(trustee);
@@ -174,7 +174,7 @@ export class Screen extends Component {
     const { invited, keys_needed: needed } = this.#list;
     const warning = (/** @type {string} */ text, title = "") => notice({ kind: "warn", title, text });
     const mayShuffle = invited.every(({ trustee }) => trustee.status === "invited") && (meeting || !isNamed(election));
-    const shuffle = button(t("trustees.shuffle"), { onClick: () => this.#change(() => this.#settleScheme(true)) });
+    const shuffle = button(t("trustees.shuffle"), { onClick: () => this.#change(() => this.#letShuffle()) });
     const visits = [
       needed < invited.length ? "visits.rounds" : "visits.once",
       meeting ? "visits.meeting" : "visits.count",
@@ -202,7 +202,7 @@ export class Screen extends Component {
   /** @param {"main" | "plain"} kind */
   #onward(kind) {
     const { desk } = this;
-    const onClick = async () => (await desk.try(() => this.#settleScheme())) && desk.go("summary");
+    const onClick = async () => (await desk.try(() => this.#fitTrustees())) && desk.go("summary");
     return button(t(this.#list.invited.length ? "onward" : "trustees.skip"), { kind, onClick });
   }
 
@@ -217,15 +217,29 @@ export class Screen extends Component {
     return form.view(fields, ({ name, email }) => {
       if (!name.trim()) return form.refuse("name", t("trustees.name.missing"));
       this.#isAlone = false; // She may be the first of several.
-      this.#change(() => this.#invite(email.trim(), name.trim()).then(() => form.clear()));
+      this.#invite(email.trim(), name.trim());
     });
   }
 
-  /** @param {string} email @param {string} name */
+  /** Invites a trustee. If the mix-net cannot serve the ballot, it asks first. @param {string} email @param {string} name */
   async #invite(email, name) {
-    const isFirst = !this.#list.invited.length;
-    await api.post(`${this.desk.path}/trustees/invite`, { email, name });
-    await this.#settleScheme(isFirst);
+    const { desk, form } = this;
+    const invite = async () => {
+      await api.post(`${desk.path}/trustees/invite`, { email, name });
+      if (form.text("email") === email) form.clear();
+      await this.#fitTrustees();
+    };
+    let obstacle = "";
+    /** @param {any} error */
+    const noteObstacle = (error) => {
+      if (error.field !== "/scheme") throw error;
+      obstacle = desk.explain(error).text;
+    };
+    await this.#change(() => invite().catch(noteObstacle));
+    if (!obstacle) return;
+    const onYes = () => this.#change(() => api.patch(desk.path, { scheme: DEFAULT_SCHEME }).then(invite));
+    const text = `${obstacle} ${t("trustees.blind")}`;
+    await confirmStep(desk, { title: t("trustees.shuffle.not"), text, yes: t("trustees.invite"), onYes });
   }
 
   async #makeOwnKey() {
@@ -239,7 +253,7 @@ export class Screen extends Component {
     const withdraw = async () => {
       await api.post(`${path}/trustees/withdraw`, { email });
       if (holdsTheOnlyKey(election)) await (await loadOwnKey()).forget(election.id);
-      await this.#settleScheme();
+      await this.#fitTrustees();
       this.#isAlone &&= undefined;
     };
     const title = this.#showsOwnKey ? t("own.drop.title") : t("trustees.withdraw", { name: trustee.name });
@@ -247,26 +261,26 @@ export class Screen extends Component {
     confirmStep(this.desk, { title, text, yes: t("remove"), onYes: () => this.#change(withdraw) });
   }
 
-  /**
-   * The first trustee brings the mix-net, and it goes with the last one. A draft that already has trustees keeps its
-   * scheme, and so does one that the mix-net cannot serve, such as one whose ballots are too long. A meeting of named
-   * votes gets the mix-net for its secret ones.
-   */
-  async #settleScheme(isFirst = false) {
+  /** Gives the mix-net to a draft whose trustees do not shuffle. */
+  async #letShuffle() {
     const { desk } = this;
-    await desk.reload();
-    const { scheme, k, named, trustees } = desk.election;
-    const gains = isFirst && (scheme === DEFAULT_SCHEME || Boolean(desk.meeting));
-    const loses = scheme === TRUSTEE_SCHEME && !trustees.length;
-    const wanted = gains ? TRUSTEE_SCHEME : loses ? DEFAULT_SCHEME : scheme;
-    const isTooFew = wanted === TRUSTEE_SCHEME && k > 0 && 2 * k <= trustees.length;
-    if (wanted === scheme && !isTooFew) return;
     try {
-      await api.patch(desk.path, { scheme: wanted, ...(desk.meeting && { named }), ...(isTooFew && { k: 0 }) });
+      await api.patch(desk.path, { scheme: TRUSTEE_SCHEME, ...(desk.meeting && { named: desk.election.named }) });
     } catch (/** @type {any} */ error) {
       if (error.refusal !== "BadDefinition") throw error;
       this.#whyNoShuffling = desk.explain(error).text;
     }
+    await this.#fitTrustees();
+  }
+
+  /** Drops the choices that no longer fit: the mix-net needs trustees, and more than half of them to count. */
+  async #fitTrustees() {
+    const { desk } = this;
+    await desk.reload();
+    const { scheme, k, trustees } = desk.election;
+    if (scheme !== TRUSTEE_SCHEME) return;
+    if (!trustees.length) await api.patch(desk.path, { scheme: null });
+    else if (k > 0 && 2 * k <= trustees.length) await api.patch(desk.path, { k: 0 });
   }
 }
 

@@ -2,8 +2,6 @@
 // Named votes in the console: the choice, its suggestion, and who voted how.
 
 import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME, TRUSTEE_SCHEME } from "../../lib/scheme/name.mjs";
-import { api } from "../../ui/api.mjs";
-import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { listedName, namedBallots, namedHeading, readNamedVotes } from "../../ui/named-votes.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -40,19 +38,10 @@ export function electionNamingField(desk) {
   if (desk.meeting) return meetingNamingField(desk);
   const { draft, election } = desk;
   if (draft.scheme === TRUSTEE_SCHEME && election.scheme === TRUSTEE_SCHEME) return nothing;
-  const gainsTrustees = isNamed(election) && election.trustees?.length;
-  const secret = gainsTrustees ? TRUSTEE_SCHEME : DEFAULT_SCHEME;
   return namingField(isNamed(draft), (named) => {
-    desk.type({ scheme: named ? NAMED_SCHEME : secret });
-    desk.try(() => desk.save());
+    desk.type({ scheme: named ? NAMED_SCHEME : DEFAULT_SCHEME });
+    desk.try(() => desk.save().then(() => desk.reload()));
   });
-}
-
-/** @param {Desk} desk @param {{id: string, scheme: string}} vote An election, a meeting's list, or one of its votes. */
-export function namingSuggestion(desk, { id, scheme }) {
-  if (desk.isObserver || (id === desk.election.id && scheme !== DEFAULT_SCHEME)) return nothing;
-  const onClick = () => desk.try(() => api.patch(`/api/elections/${id}`, { named: true }).then(() => desk.reload()));
-  return html`<p>${t("naming.suggested")} ${linkButton(t("naming.choose"), onClick)}</p>`;
 }
 
 /** Null unless this is a named vote that is counted. @param {{id: string, scheme: string, status: string}} vote */

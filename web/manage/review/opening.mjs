@@ -1,7 +1,7 @@
 // @ts-check
 // Opens a draft and invites its voters. A vote from the short form is recorded only now, or when it is published.
 
-import { isNamed } from "../../lib/scheme/name.mjs";
+import { DEFAULT_SCHEME, isNamed } from "../../lib/scheme/name.mjs";
 import { labelOf } from "../../lists/members.mjs";
 import { api, shortForm } from "../../ui/api.mjs";
 import { asWritten } from "../../ui/components.mjs";
@@ -218,7 +218,11 @@ export class Opening extends Component {
     }
     const sender = (this.#showsSender ? bodyOf(desk.draft) : election).organised_by;
     if (sender === election.organised_by && scheme === election.scheme) return election;
-    const saved = await api.patch(desk.path, { organised_by: sender, scheme, version: election.version });
+    const saved = await api.patch(desk.path, {
+      organised_by: sender,
+      ...(scheme !== election.scheme && { scheme: scheme === DEFAULT_SCHEME ? null : scheme }),
+      version: election.version,
+    });
     if (location.hash === screen) await desk.revert(saved);
     return saved;
   }
