@@ -183,7 +183,7 @@ def cancel(election: bytes, reason: str, no_mail: bool, yes: bool, **options: An
 
     async def work(at: Organiser) -> dict[str, Any]:
         fields = await at.election(election)
-        tell(f"{fields['title']}: {fields['cast']} of {fields['roll_size']} have voted")
+        tell(f"{fields['title']}: {fields['cast'] + fields['on_paper']} of {fields['roll_size']} have voted")
         confirm(yes, "Cancel it? This cannot be taken back")
         return {"status": _mailed(await at.cancel(election, mail=not no_mail, reason=reason), not no_mail)["status"]}
 

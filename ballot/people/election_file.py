@@ -22,6 +22,8 @@ from ..voting.definitions.question import DefinitionError, Question
 from ..voting.drafts.requests import DraftBody
 from ..voting.trustee import MOST_TRUSTEES
 
+_SET_BY_COMMANDS = ("way", "organiser_key", "proxies", "audience")
+
 
 class ElectionFileError(Exception):
     """The file is not an election. The message says where it is wrong."""
@@ -34,23 +36,27 @@ class Invited(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     email: str
 
 
-class ElectionFile(DraftBody, frozen=True, forbid_unknown_fields=True, kw_only=True):
+class ElectionFile(DraftBody, frozen=True, forbid_unknown_fields=True, kw_only=True, omit_defaults=True):
     """The fields of POST /api/elections (docs/reference/api-elections.md), and the trustees to invite."""
 
     trustees: Sequence[Invited] = ()
 
     @property
     def draft(self) -> dict[str, Any]:
-        """The fields for the API."""
+        """The fields for the API, without those that are left to the server."""
         fields: dict[str, Any] = msgspec.to_builtins(self)
-        del fields["trustees"]
+        fields.pop("trustees", None)
         return fields
 
     @property
     def changes(self) -> dict[str, Any]:
-        """The same for a draft that exists. What `codes make`, `proxies allow` and `publish` gave it stays."""
-        nothing = ("way", "mail"), ("organiser_key", ""), ("proxies", 0), ("audience", "signed-in")
-        return {name: value for name, value in self.draft.items() if (name, value) not in nothing and name != "call"}
+        """The fields that make an existing draft like a new one from this file.
+
+        What `codes make`, `proxies allow` and `publish` gave it stays.
+        """
+        defaults = msgspec.to_builtins(DraftBody(self.title, scheme=None))
+        resets = {name: value for name, value in defaults.items() if name not in _SET_BY_COMMANDS}
+        return {name: value for name, value in (resets | self.draft).items() if name != "call"}
 
 
 def read_election(path: Path, encoding: str = "") -> ElectionFile:

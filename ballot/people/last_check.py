@@ -19,6 +19,7 @@ def whole_ballot(election: Mapping[str, Any]) -> Iterator[str]:
     yield from (text for name in ("organised_by", "title", "description") if (text := election[name]))
     yield from (f"Attached: {attachment['name']}" for attachment in election.get("attachments", ()))
     yield from [NAMED] if is_named(election) else []
+    yield from ["Members may vote on paper."] if election.get("paper") else []
     questions = msgspec.convert(election["questions"], list[Question])
     for number, question in enumerate(questions, 1):
         yield f"\nQuestion {number} of {len(questions)}: " + "\n".join(show_question(question))
@@ -58,7 +59,8 @@ async def cannot_vote(at: Organiser, election: Mapping[str, Any]) -> list[str]:
         return []
     count = sum(not voter["key"] for voter in await without_address(at, unb64(election["id"])))
     how = "`ballot organiser codes make ELECTION FILE --way mail` before the opening"
-    return [f"warning: {amount(count, 'voters')} without an address cannot vote. For letters: {how}"] if count else []
+    fate = "can vote only on paper" if election["paper"] else "cannot vote"
+    return [f"warning: {amount(count, 'voters')} without an address {fate}. For letters: {how}"] if count else []
 
 
 def low_majorities(election: Mapping[str, Any], registrars: Mapping[str, Any]) -> Iterator[str]:

@@ -9,7 +9,7 @@ from ..voting.life_cycle import Status
 from .organising import organising, reach_options
 from .prompts import run
 
-FIELDS = ("id", "title", "status", "opens_at", "closes_at", "roll_size", "cast", "meeting", "seat")
+FIELDS = ("id", "title", "status", "opens_at", "closes_at", "roll_size", "cast", "on_paper", "meeting", "seat")
 
 
 @click.command("list", short_help="List your elections.")
@@ -25,8 +25,9 @@ def list_(status: str | None, **options: Any) -> None:
 
 
 def _table(found: dict[str, Any]) -> str:
-    lines = [
-        f"{row['id']}  {row['status']:9}  {row['cast']} of {row['roll_size']} voted  {' '.join(row['title'].split())}"
-        for row in found["elections"]
-    ]
-    return "\n".join(lines) or "no elections"
+    return "\n".join(map(_line, found["elections"])) or "no elections"
+
+
+def _line(election: dict[str, Any]) -> str:
+    turnout = f"{election['cast'] + election['on_paper']} of {election['roll_size']} voted"
+    return f"{election['id']}  {election['status']:9}  {turnout}  {' '.join(election['title'].split())}"

@@ -12,7 +12,7 @@ from ..voting.drafts.documents import encode_draft
 from .election_file import Invited, check_trustees, read_json, reading, with_photos
 
 
-class MeetingFile(MeetingBody, frozen=True, forbid_unknown_fields=True, kw_only=True):
+class MeetingFile(MeetingBody, frozen=True, forbid_unknown_fields=True, kw_only=True, omit_defaults=True):
     """The fields of POST /api/meetings (docs/reference/api-meetings.md), the agenda, and the trustees to invite."""
 
     votes: Sequence[VoteBody] = ()

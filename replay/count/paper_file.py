@@ -15,6 +15,7 @@ from typing import NamedTuple
 from ...lists import sheet, workbook
 from ...lists.weights import MARKS, WeightColumn, is_doubtful, mark_of
 from ...voting.counting import METHODS
+from ...voting.counting.conditions import blank_means_abstain
 from ...voting.counting.irv import SKIPPED
 from ...voting.counting.method import NO_NUMBER, Form
 from ...voting.counting.party_lists import markable
@@ -31,6 +32,7 @@ from .table import CHOOSE, Hints, read_table
 from .unread_columns import KEEP_BALLOT, check_unread
 
 BLANK, SPOILT = "blank", "spoilt"
+ABSTAIN = "abstain"
 OWNER_COLUMNS = ("weight", "group", "member")
 
 
@@ -66,7 +68,8 @@ def read_paper_file(
     """
     numbers = {question.candidates[number]: number for number in markable(question)}
     names = [*numbers, *question.declared, *(written if question.write_ins else ())]
-    words = [word for word in (BLANK, SPOILT) if look(word) not in map(look, [*names, *question.grades])]
+    no_marks = (BLANK, SPOILT, ABSTAIN) if blank_means_abstain(question) else (BLANK, SPOILT)
+    words = [word for word in no_marks if look(word) not in map(look, [*names, *question.grades])]
     traits = traits_of(question.method)
     hints = Hints((), [*names, *words], is_ranked=not traits.ticks, repeats_marks=traits.repeats_marks)
     form = METHODS[question.method].form

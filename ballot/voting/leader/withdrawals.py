@@ -96,7 +96,7 @@ def _require_not_held(holds: Sequence[Hold], question: int, option: int, *, undo
     for hold in holds:
         if (hold.question, hold.option) == (question, option):
             refusal = "NotWithdrawn" if undo else "AlreadyWithdrawn"
-            raise Denied(refusal, f"the withdrawal of {hold.name} is held: to take it back, send `undo` with `hold`")
+            raise Denied(refusal, f"the withdrawal of {hold.name} is held already. It can only be taken back")
 
 
 def _require_same_candidates(view: View, command: ReissueElection, holds: Sequence[Hold]) -> None:

@@ -18,6 +18,7 @@ DRAFT = {
     "status": "draft",
     "scheme": "blind",
     "way": "mail",
+    "paper": False,
     "roll_size": 6,
     "questions": [],
     "trustees": [],

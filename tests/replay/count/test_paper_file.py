@@ -40,6 +40,11 @@ def test_a_line_can_say_whose_ballots_it_has(tmp_path):
     assert (line.owner, line.answer) == (Owner(member="1042"), (1,))
 
 
+def test_a_paper_can_abstain_where_only_yes_and_no_are_options(tmp_path):
+    lines = read(tmp_path, Question("?", "motion", ["Yes", "No"], 1), "count,answer\n2,Yes\n1,Abstain\n")
+    assert [(line.answer, line.ballots) for line in lines] == [((0,), 2), ((), 1)]
+
+
 def test_a_written_name_must_be_announced(tmp_path):
     text = "count,first\n1,Di Doe\n"
     assert read(tmp_path, STV, text, written=["Di Doe"])[0].answer == ("di doe",)
