@@ -33,6 +33,7 @@ from ..projections.jobs.duty import Duty, DutyGroup
 from ..projections.jobs.fork_reporting import ForkReporting
 from ..projections.jobs.held_withdrawals import HeldWithdrawals
 from ..projections.jobs.labelling import Labelling
+from ..projections.jobs.mail_writing import MailSender
 from ..projections.jobs.mailing import Mailing
 from ..projections.jobs.notifying import Notifying
 from ..projections.jobs.reminding import Reminding
@@ -99,6 +100,12 @@ async def _finish_interrupted_recovery(settings: Settings) -> None:
             log.warning("finished an interrupted recovery", extra={"report": line})
 
 
+def _duties(node: Node, settings: Settings, post: MailSender) -> list[Duty[Any]]:
+    common = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding, Labelling, HeldWithdrawals)]
+    of_schemes = [duty for scheme in node_schemes() for duty in scheme.jobs(node, settings.dsn, settings.spare_keys)]
+    return [*common, WaitingErasures(node, settings.dsn, post), *of_schemes]
+
+
 async def _run(settings: Settings) -> bool:
     """Returns whether the process is to start again. Raises DatabaseLost."""
     await _finish_interrupted_recovery(settings)
@@ -124,11 +131,7 @@ async def _run(settings: Settings) -> bool:
     node.answers[RESYNC] = partial(answer_peer, node)
     post = make_post(settings)
     mailing, notifying = Mailing(node, settings.dsn, post), Notifying(node, settings.dsn, post)
-    by_the_clock = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding, Labelling)]
-    erasures = WaitingErasures(node, settings.dsn, post)
-    common: list[Duty[Any]] = [*by_the_clock, erasures, HeldWithdrawals(node, settings.dsn)]
-    of_schemes = [duty for scheme in node_schemes() for duty in scheme.jobs(node, settings.dsn, settings.spare_keys)]
-    duty_group = DutyGroup(settings.dsn, [*common, *of_schemes])
+    duty_group = DutyGroup(settings.dsn, _duties(node, settings, post))
     saved_usage = SavedUsage(post.provider, settings.state / "mail-usage.json")
     node.spawn(saved_usage.run())
     private_tables = [name for name, table in TABLES.items() if table.scope is Scope.NODES]

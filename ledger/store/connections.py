@@ -10,9 +10,9 @@ log = logging.getLogger("ballot.database")
 
 START_CONNECTIONS = 8
 """How many the ledger process needs for the log and the tables. Its jobs can wait for theirs."""
-LEDGER_CONNECTIONS = 28
+LEDGER_CONNECTIONS = 29
 """How many it has open at most, when every job has work."""
-SPARE_CONNECTIONS = 9
+SPARE_CONNECTIONS = 8
 """For the scrub, the purge, counts, backups and the operator's commands."""
 RETRY_S = 0.5
 ATTEMPTS_PER_WARNING = 120
