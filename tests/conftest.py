@@ -33,6 +33,7 @@ from tests.support.ledgers import check_scrubs_clean
 from tests.support.postgres import empty, running_postgres, schema_outline
 from tests.support.processor_time import ProcessorTime
 from tests.support.selection import may_be_selected
+from tests.support.small_classes import small_classes_if_marked
 from tests.support.tiers import TIERS, report_omissions, select_tier
 from tests.support.town import FAILOVER, Town, running_town
 from tests.support.waiting import PATIENCE_S
@@ -61,6 +62,12 @@ def pytest_configure(config: pytest.Config) -> None:
     # Browsers and servers exchange many small messages, and need a tenth less time if these do not interrupt them.
     with suppress(AttributeError, OSError):
         os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
+    with small_classes_if_marked(item):
+        return (yield)
 
 
 @pytest.hookimpl(wrapper=True)

@@ -63,17 +63,21 @@ class Occasion(NamedTuple):
     is_cancelled_by_restore: bool = False
     steps: Sequence[str] = ()  # What its committee must do after a restore.
     is_public: bool = False
+    is_exposed: bool = False  # The addressee stands out by her weight or group.
 
     def values(self, kind: Kind, language: Language) -> dict[str, str]:
         """What the election gives to a letter of this kind."""
         draft, zone = self.draft, zone_of(self.draft.time_zone or "UTC")
         by_hand = word("by_hand", language)
         named = [word("named_meeting" if self.is_meeting else "named", language)] if draft.is_named else []
+        exposed = word("exposed", language) if self.is_exposed else ""
         # Such a vote is confirmed after its first step, because no server knows whose ballot arrives.
         has_two_steps = bool(scheme_named(draft.scheme or DEFAULT_SCHEME).reserving_kinds)
         known = {
             "link": f"{self.site}/{self.page or PAGES.get(kind, 'vote')}/#{self.id}",
-            "description": "\n\n".join(filter(None, [*self._further_round(language), draft.description, *named])),
+            "description": "\n\n".join(
+                filter(None, [*self._further_round(language), draft.description, *named, exposed])
+            ),
             "proxies": self._proxies(kind, language),
             "notice": "\n\n".join(self._notices(language)),
             "reason": self.reason,

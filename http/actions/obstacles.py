@@ -13,6 +13,7 @@ from ...projections.meetings import meetings
 from ...projections.results.ballot_sources import read_sources
 from ...projections.results.decisions import decided
 from ...voting.candidacies.sources import BallotSources
+from ...voting.class_exposure import exposure_on_list
 from ...voting.definitions.question import DefinitionError
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.election.roll_call import drops_weights
@@ -31,6 +32,7 @@ from .opening import ExpectedRoll, check_opening, read_expected_roll
 from .roll_call import require_callable
 from .round_opening import require_round_could_open
 from .scheme import actions_of
+from .secrecy import require_secrecy
 
 
 class ObstacleList(msgspec.Struct, frozen=True):
@@ -94,6 +96,7 @@ class _Rehearsal:
         check_opening(vote, draft, self.trustees[name], self.expected_roll, members, self.keyed)
         if self.trustees[name] or not scheme_named(draft.scheme or DEFAULT_SCHEME).enrols_in_each_election:
             await actions_of(draft.scheme).check_trustees(services, name, draft)
+        require_secrecy(exposure_on_list(draft, self.expected_roll.listed, self.settings), in_meeting=True)
 
 
 async def _read_rehearsal(

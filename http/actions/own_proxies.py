@@ -17,6 +17,7 @@ from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.meetings.directions import read_directions
 from ...projections.meetings.named_holder import current_naming
+from ...projections.results.class_exposure import exposed_voters
 from ...projections.roll import proxies, roll_views
 from ...projections.roll.electors import Elector, own_electors
 from ...voting import commands as c
@@ -87,6 +88,7 @@ async def own_proxy_list(services: Services, user: bytes, election: bytes) -> Pr
         who = await party_views(services, connection, place.row.election, ids)
         agreed = {one.voter for one in found if await _is_agreed(connection, place, one)}
         directions = await read_directions(connection, services.private, place.draft, found)
+        exposed = await exposed_voters(connection, services.private, place.row, place.draft)
 
     def holder(one: proxies.ProxyRow) -> MemberView:
         is_known = one.holder in own or one.voter in agreed
@@ -116,6 +118,7 @@ async def own_proxy_list(services: Services, user: bytes, election: bytes) -> Pr
             EndedOfferView(B64(offer.voter), offered(offer.holder), offer.cause, offer.had_form)
             for offer in offers.ended
         ],
+        list(map(B64, sorted(exposed.intersection(own)))),
     )
 
 

@@ -181,6 +181,7 @@ async def committee_proxy_list(services: Services, user: bytes, election: bytes)
         [OfferView(B64(one.id), offered(one.voter), offered(one.holder)) for one in offers],
         named_holder_view(naming, who[naming.holder], cap, is_own=naming.holder in own_ids) if naming else None,
         [],
+        [],
         [UsedProxy(B64(vote), who[member], who[holder]) for vote, member, holder in used],
     )
 

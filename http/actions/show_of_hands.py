@@ -48,7 +48,7 @@ async def _open(
         opening = await prepared_command(services, vote, user, signed.eid, signed.opening_order)
         await record_prepared(services, await _command(services, vote, user, opening, signed))
         return
-    make_opening, _ = await prepare(services, vote, user, version, is_signed=False)
+    make_opening, _ = await prepare(services, vote, user, version, is_signed=False, may_be_by_hand=True)
 
     async def record() -> None:
         await services.record(await _command(services, vote, user, await make_opening(), None))

@@ -11,8 +11,11 @@ from msgspec.structs import replace
 
 from ...ledger.format.proof import HASH_SIZE
 from ...projections.elections.queries import ElectionRow
+from ...projections.roll import franchises
 from ...voting import commands as c
+from ...voting.class_exposure import class_exposure
 from ...voting.definitions.definition import election_id
+from ...voting.drafts.documents import decode_draft
 from ...voting.election.preparing import Leaves
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
@@ -20,6 +23,7 @@ from ..services import Services
 from ..signin.permissions import own_election
 from .opening import KEY_TAKEN, OpeningCommand, prepare, refuse_early, with_free_keys
 from .roll_call import refuse_running
+from .secrecy import require_secrecy
 
 WAITS_S = 3600
 
@@ -46,7 +50,7 @@ def _digests(leaves: Leaves) -> bytes:
 async def prepare_opening(services: Services, user: bytes, election: bytes, version: int | None) -> PreparedOpening:
     """It takes the place of the one prepared before. Raises as `prepare`, and Refused(NodeKeysMissing)."""
     row = await services.ask(own_election, election, user)
-    make, leaves = await prepare(services, row, user, version, is_signed=True)
+    make, leaves = await prepare(services, row, user, version, is_signed=True, may_be_by_hand=row.meeting is not None)
     command, name = await with_free_keys(make), _name(row.election)
     await services.deps.redis.set(name, services.deps.vault.seal(c.encode_command(command), name.encode()), ex=WAITS_S)
     return PreparedOpening(B64(command.definition), B64(await asyncio.to_thread(_digests, leaves)))
@@ -55,8 +59,13 @@ async def prepare_opening(services: Services, user: bytes, election: bytes, vers
 async def open_prepared(services: Services, user: bytes, election: bytes, eid: bytes, order: bytes | None) -> None:
     """Opens with the definition whose hash is `eid`, unless that is done. Raises Refused."""
     row = await services.ask(own_election, election, user)
-    if row.eid != eid:
-        await record_prepared(services, await prepared_command(services, row, user, eid, order))
+    if row.eid == eid:
+        return
+    command = await prepared_command(services, row, user, eid, order)
+    if isinstance(command, c.OpenMeetingVote):  # Only now is it known to be no show of hands.
+        voters = await services.ask(franchises.on_roll, row.election)
+        require_secrecy(class_exposure(decode_draft(command.opening.draft), voters), in_meeting=True)
+    await record_prepared(services, command)
 
 
 async def prepared_command(

@@ -76,6 +76,7 @@ _DRAFT: Example = {
     "personal_links": False,
     "one_office": False,
     "needs_quorum": False,
+    "exposed_voters": 0,
     "procedural": False,
     "paper": False,
     "proxies": 0,
@@ -121,6 +122,7 @@ _DRAFT: Example = {
     "declared_at": None,
     "archived": False,
     "statements": [],
+    "held_withdrawals": [],
     "waits_for_vote": None,
     "orders": None,
     "codes_added": None,
@@ -197,7 +199,7 @@ _RESULTS: Example = {
             }
         ],
         "version": 1,
-        "weights": {"1": 0, "2": 1},
+        "weights": {"2": 1},
     },
     "outcome": [
         {
@@ -358,7 +360,7 @@ TOUR_ANSWERS: dict[str, Example] = {
         "roll_size": 2,
         "unread": [],
         "columns": [],
-        "weights": {"least": 1, "most": 2, "sum": 3},
+        "weights": {"least": 2, "most": 2, "sum": 4},
         "added_up": 0,
         "warnings": [],
     },

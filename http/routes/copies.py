@@ -91,7 +91,7 @@ class Copies(Routes):
         "organiser",
         "RoleMissing CannotReissue InAMeeting TooLate RollChanged BadDefinition NotADraft NoNames "
         "RollEmpty KeysNotReady NodeKeysMissing AlreadyOpened TrusteeMissing CodesMissing OriginalChanged "
-        "NoSecondRound",
+        "NoSecondRound NotSecret",
         status=201,
         appends=True,
         limited=True,

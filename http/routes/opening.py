@@ -61,7 +61,7 @@ class OpeningAndClosing(Routes):
         "NominationsPending "
         "NotADraft AlreadyOpened RollEmpty RollChanged DraftChanged TrusteeMissing BadDefinition NodeKeysMissing "
         "CodesMissing TooLarge KeysNotReady IsAMeeting MeetingNotBegun MeetingEnded VoteRunning RollTooLarge "
-        "ProxyGiven ExclusionOutdated",
+        "ProxyGiven ExclusionOutdated NotSecret",
         by_limited_key=True,
     )
     async def prepare_opening(
@@ -88,7 +88,7 @@ class OpeningAndClosing(Routes):
         "NominationsPending NoSecondRound SecondRoundExists "
         "NotADraft AlreadyOpened RollEmpty RollChanged DraftChanged TrusteesChanged TrusteeMissing BadDefinition "
         "NodeKeysMissing KeysNotReady IsAMeeting MeetingNotBegun MeetingEnded VoteRunning RollTooLarge "
-        "NotPrepared KeyReused CodesMissing ProxyGiven ExclusionOutdated UnknownMeeting VotedOnline TooLate",
+        "NotPrepared KeyReused CodesMissing ProxyGiven ExclusionOutdated UnknownMeeting VotedOnline TooLate NotSecret",
         appends=True,
         by_limited_key=True,
         example={},

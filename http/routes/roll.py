@@ -27,7 +27,7 @@ class Roll(Routes):
         media=(JSON, CSV, XLSX),
         example={
             "voters": [
-                {"email": "ada@example.org"},
+                {"email": "ada@example.org", "weight": 2},
                 {"number": "1002", "name": "Grace Hopper", "email": "grace@example.org", "weight": 2},
             ]
         },

@@ -42,9 +42,11 @@ from ...voting.drafts.draft import ElectionDraft
 from ...voting.drafts.requests import EpochsBody, shown_epochs
 from ...voting.drafts.settings import (
     AllowsPaper,
+    BallotScheme,
     ClaimsPeriod,
     Contact,
     CountWaits,
+    ExposedVoters,
     Introduction,
     LateVoters,
     MailLanguage,
@@ -52,7 +54,6 @@ from ...voting.drafts.settings import (
     OneOfficeEach,
     OrganisedBy,
     PersonalLinks,
-    SchemeChoice,
     SignInWay,
     Visibility,
 )
@@ -172,6 +173,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     personal_links: PersonalLinks
     one_office: OneOfficeEach
     needs_quorum: NeedsQuorum
+    exposed_voters: ExposedVoters
     procedural: Annotated[bool, doc("It is a motion of a meeting that is decided even without a quorum.")]
     paper: AllowsPaper
     proxies: Annotated[int, doc("How many proxies one member may hold.")]
@@ -182,7 +184,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     first_round: Annotated[B64 | None, doc("The election whose open seats this one fills.")]
     meeting: Annotated[B64 | None, doc("A vote's meeting. For a meeting's list of members it is `id`.")]
     version: Annotated[int, doc("It counts the draft's changes. An amendment or an opening can name it.")]
-    scheme: SchemeChoice
+    scheme: BallotScheme
     named: Annotated[bool, doc("It is a named vote. For a meeting's list: its votes are by default.")]
     epochs_held_back: Annotated[
         bool,
@@ -278,6 +280,7 @@ def _drafted(draft: ElectionDraft) -> dict[str, Any]:
         "nominees": draft.nominees or [],
         "respelled": draft.respelled or [],
         "needs_quorum": bool(draft.needs_quorum),
+        "exposed_voters": draft.exposed_voters or 0,
         "procedural": bool(draft.procedural),
         "proxies": draft.proxies or 0,
         "time_zone": draft.time_zone or None,

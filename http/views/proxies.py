@@ -124,6 +124,7 @@ class ProxyList(msgspec.Struct, frozen=True):
     offers: list[OfferView]
     named_holder: NamedHolderView | None
     ended_offers: Annotated[list[EndedOfferView], doc("Only for the members who made them.")]
+    exposed: Annotated[list[B64], doc("The login's own members whose weight and group fewer than five share.")]
 
 
 class UsedProxy(msgspec.Struct, frozen=True):

@@ -8,14 +8,16 @@ import msgspec
 from ...projections.db.rows import Connection
 from ...projections.elections import queries
 from ...projections.meetings import meetings
-from ...projections.results.anonymity import Action, sets_of
+from ...projections.results.anonymity import Action, expected_classes, sets_of
+from ...projections.results.class_exposure import exposed_voters, read_exposure
 from ...projections.roll import franchises
 from ...voting.anonymity import WARNINGS, AnonymitySet, Cause, exposes_cast_ballots, exposure, small
+from ...voting.class_exposure import class_exposure
 from ...voting.drafts.draft import ElectionDraft
 from ...voting.life_cycle import Status
 from ...voting.merging import Moves, meeting_merges, merges, vote_merges
 from ...voting.weight import as_number
-from ..plumbing.parse import doc
+from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election, own_election
@@ -33,6 +35,14 @@ class SecrecyWarning(msgspec.Struct, frozen=True):
     remedy: Annotated[str, doc("What the organiser can do, in English.")]
 
 
+class ClassExposureView(msgspec.Struct, frozen=True):
+    """Voters whose weight and group fewer than five share, in a secret vote with several classes."""
+
+    voters: Annotated[int, doc("How many they are. For a meeting, the most in any of its votes.")]
+    allows_exception: Annotated[bool, doc("They are fewer than half of each question's voters.")]
+    is_accepted: Annotated[bool, doc("`exposed_voters` covers them. Otherwise the opening is refused: `NotSecret`.")]
+
+
 class SecrecyView(msgspec.Struct, frozen=True):
     """Both numbers leave out the causes `paper`, `repeat` and `second_round`."""
 
@@ -40,6 +50,19 @@ class SecrecyView(msgspec.Struct, frozen=True):
     alone: Annotated[int, doc("How many of them will not.")]
     warnings: list[SecrecyWarning]
     refused: Annotated[bool, doc("With `after=withdraw`: that would be refused with `WouldExposeBallots`.")]
+    class_exposure: ClassExposureView | None
+    voters_to_tell: Annotated[list[B64], doc("The ids of those whose letters must say that they stand out.")]
+
+
+async def class_exposure_view(
+    services: Services, connection: Connection, row: queries.ElectionRow, draft: ElectionDraft, moves: Moves
+) -> ClassExposureView | None:
+    """For a meeting's vote that waits, it goes by those who are present."""
+    if row.meeting and not row.is_meeting and row.eid is None:
+        classes = class_exposure(draft, await expected_classes(connection, row, draft, moves))
+    else:
+        classes = await read_exposure(connection, services.private, row, draft)
+    return ClassExposureView(classes.voters, classes.allows_exception, classes.is_accepted) if classes else None
 
 
 def warning_views(sets: Iterable[AnonymitySet]) -> list[SecrecyWarning]:
@@ -82,4 +105,7 @@ async def secrecy_view(
         moves = await planned_moves(services, connection, row, draft)
         candidate = question, -1 if option is None else option
         sets = await sets_of(connection, row, draft, action, candidate, moves=moves, private=services.private)
-    return SecrecyView(*exposure(sets), warning_views(sets), action == "withdraw" and exposes_cast_ballots(sets))
+        classes = await class_exposure_view(services, connection, row, draft, moves)
+        voters = await exposed_voters(connection, services.private, row, draft) if classes else ()
+    is_refused = action == "withdraw" and exposes_cast_ballots(sets)
+    return SecrecyView(*exposure(sets), warning_views(sets), is_refused, classes, list(map(B64, sorted(voters))))

@@ -21,7 +21,7 @@ from ...mail.provider import Provider
 from ...mail.transport import Delivery
 from ...voting.drafts.documents import decode_draft
 from ...voting.election.addresses import NOBODY, ListedAddress
-from ...voting.election.mail import CANCELLATION, INVITATION, RESUMPTION, MailOrdered
+from ...voting.election.mail import CANCELLATION, INVITATION, REMINDER, RESUMPTION, MailOrdered
 from ...voting.life_cycle import OPEN
 from ..accounts.branding import current_branding
 from ..db.private import ROLLS_AT_ONCE, PrivateReader, addresses_in
@@ -36,6 +36,7 @@ from ..mail.correction_notes import with_corrections
 from ..mail.mail_views import RESULTS
 from ..mail.meeting_notice import read_notice
 from ..mail.restore_mail import resumption_values
+from ..results.class_exposure import exposed_voters
 from ..results.results import with_result
 from ..roll import personal_links
 from . import mail_due
@@ -74,6 +75,7 @@ class Writer:
         named = await self._members(connection, due, list(set(holders.values()))) if holders else {}
         secrets = await self._link_secrets(connection, due, occasion, members)
         kinds, letter = await _kinds(connection, due, voters), cache(occasion.letter)
+        exposed = await self._exposed(connection, due, occasion)
         personal = await resumption_values(connection, due.election, occasion, voters) if due.kind == RESUMPTION else {}
 
         def message(voter: bytes) -> MailMessage | Delivery:
@@ -83,10 +85,16 @@ class Writer:
                 holder = named.get(holders[voter], NOBODY)
                 used = occasion.letter("proxy_used", None, to, name=holder.name or holder.number)
                 return self._message(used, member.address, claim, voter)
-            written = letter(kinds[voter], own.get(voter), to, **personal.get(voter, {}))
+            write = occasion._replace(is_exposed=True).letter if voter in exposed else letter
+            written = write(kinds[voter], own.get(voter), to, **personal.get(voter, {}))
             return self._message(written, member.address, claim, voter)
 
         return list(zip(voters, await in_turns(message, voters), strict=True))
+
+    async def _exposed(self, connection: Connection, due: MailRound, occasion: Occasion) -> set[bytes]:
+        """Reads whom this mail must tell that their votes may not stay secret."""
+        row = await queries.election(connection, due.election) if due.kind in (INVITATION, REMINDER) else None
+        return await exposed_voters(connection, PrivateReader(self._vault), row, occasion.draft) if row else set()
 
     async def _link_secrets(
         self, connection: Connection, due: MailRound, occasion: Occasion, members: Mapping[bytes, ListedAddress]

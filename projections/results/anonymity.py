@@ -1,5 +1,6 @@
 """Reads what `voting/anonymity.py` needs to know of a vote: as it stands, or as it will be after the next action."""
 
+from collections import Counter
 from collections.abc import Mapping
 from typing import Literal
 
@@ -135,6 +136,16 @@ async def _expected(
         part._replace(franchise=moves.get(part.franchise, part.franchise), holder=holders.get(part.voter, b""))
         for part in found
     ]
+
+
+async def expected_classes(
+    connection: Connection, row: ElectionRow, draft: ElectionDraft, moves: Mapping[Franchise, Franchise]
+) -> Counter[Franchise]:
+    """Counts the voters of each class that a vote has if it opens now."""
+    sizes = Counter[Franchise]()
+    for part in await _expected(connection, row, draft, moves, all_named=False):
+        sizes[part.franchise] += part.size
+    return sizes
 
 
 async def _holders(connection: Connection, row: ElectionRow) -> dict[bytes, bytes]:

@@ -253,7 +253,8 @@ async def other_questions(town: Town, made: Coded) -> None:
 
 
 async def other_weights(town: Town, made: Coded) -> None:
-    await made.ask("PATCH", f"/roll/{b64(made.voters[0])}", {"weight": 5})
+    for voter in made.voters:
+        await made.ask("PATCH", f"/roll/{b64(voter)}", {"weight": 5})
 
 
 async def other_trustees(town: Town, made: Coded) -> None:

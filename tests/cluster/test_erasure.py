@@ -118,8 +118,8 @@ async def check_account(town: Town, gone: Voter, others: list[Voter]) -> None:
 async def test_the_address_of_an_invited_trustee_goes_once_the_election_is_over(town: Town) -> None:
     person = await town.account(password=True)
     election = await town.draft([])
-    await town.organiser.invite_trustee(election, person.email, "Ada")
-    await town.organiser.invite_trustee(election, person.email, "Ada")
+    await town.invite_blind_trustee(election, person.email, "Ada")
+    await town.invite_blind_trustee(election, person.email, "Ada")
     person.api.index = town.organiser_account.api.index
     assert await refusal(person.erase()) == "OnActiveRoll"
     await town.organiser.cancel(election)

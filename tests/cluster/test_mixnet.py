@@ -37,7 +37,8 @@ def test_two_of_three_trustees_count_while_the_leader_is_killed(town):
     async def scene():
         voters = [await town.voter(number % 3) for number in range(4)]
         weights = dict(zip((voter.account.email for voter in voters), (1, 1, 1, 5), strict=True))
-        election, (ada, zoe, chidi) = await open_mixnet(town, weights, [CHAIR])
+        weights |= {"silent1@example.org": 1, "silent2@example.org": 1}
+        election, (ada, zoe, chidi) = await open_mixnet(town, weights, [CHAIR], exposed_voters=1)
         assert await ada.fingerprint() == await zoe.fingerprint()
         views = [await voter.fetch_election(election) for voter in voters]
         for voter, view, answer in zip(voters, views, ([0], ["Dee"], [1], [1]), strict=True):

@@ -42,7 +42,7 @@ class Stage:
         self.election = await town.organiser.draft("Trusted", [FRUIT], k=2)
         await town.organiser.upload_roll(self.election, [voter.account.email for voter in self.voters])
         for name, email in zip(NAMES, [*(account.email for account in self.accounts), TINA], strict=True):
-            await town.organiser.invite_trustee(self.election, email, name)
+            await town.invite_blind_trustee(self.election, email, name)
 
     async def ballot_trustee(self, command: str, *more: str) -> dict[str, Any]:
         """Runs `ballot trustee` as Tina does; what it prints."""
@@ -155,7 +155,7 @@ async def test_what_is_wrong_with_an_enrolment_is_named(town: Town) -> None:
         return await refusal(tess.api.ask("POST", f"/api/elections/{b64(other)}/trustees", fields | changes))
 
     assert await enrolling() == "UnknownElection"
-    await town.organiser.invite_trustee(other, tess.email, "Tess")
+    await town.invite_blind_trustee(other, tess.email, "Tess")
     assert await enrolling(proof=b64(bytes(384))) == "BadSignature"
     assert await enrolling(n=b64(b"\xff" * 384)) == "WeakKey"
     assert await enrolling(n=b64(bytes(256))) == "WeakKey"

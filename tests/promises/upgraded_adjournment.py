@@ -10,6 +10,7 @@ from tests.promises.upgraded_contests import winners
 from tests.promises.upgraded_directions import BALLOTS, directed_answers
 from tests.support.directions import asking, candidate_ids, contests
 from tests.support.minutes import minutes_text
+from tests.support.small_classes import open_by_name_if_exposed
 from tests.support.town import refusal
 
 
@@ -41,14 +42,14 @@ async def end_adjourned_meeting(town, elections, holder, file):
 
     await chair.resume()
     await arrive(holder, meeting)
-    await organiser.open(elections["fence"])
+    await open_by_name_if_exposed(organiser, elections["fence"])
     answers = await directed_answers(holder, meeting, elections["fence"])
     assert answers == {ids["early"]: "yes", ids["late"]: "no"}
     for member, answer in (answers | {ids["holder"]: "yes"}).items():
         await vote_for_member(town, holder, elections["fence"], member, BALLOTS[answer])
     await town.counted(elections["fence"])
 
-    [question] = (await organiser.open(elections["chair"]))["questions"]
+    [question] = (await open_by_name_if_exposed(organiser, elections["chair"]))["questions"]
     names = await directed_candidates(holder, meeting)
     assert names == {ids["early"]: "Cy", ids["late"]: "Bo"}
     for member, name in (names | {ids["holder"]: "Ada"}).items():

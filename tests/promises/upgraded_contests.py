@@ -7,6 +7,7 @@ from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
 from tests.promises.stored_contests import MEMBERS, POSITIONS, Society
 from tests.support import node
+from tests.support.small_classes import open_by_name_if_exposed
 
 CORRECTED = {
     "one office": [["Lea"], ["Max"]],
@@ -66,7 +67,7 @@ async def check_corrected(society, counted, expected, folder):
 
 
 async def end_runoffs(society, elections):
-    await society.organiser.open(elections["drafted runoff"])
+    await open_by_name_if_exposed(society.organiser, elections["drafted runoff"])
     for title in ("open runoff", "drafted runoff"):
         for address in MEMBERS[1:3]:
             await society.vote(elections[title], address, [[1]])
@@ -84,7 +85,7 @@ async def end_nominations(society, elections):
     await ask("POST", f"{path}/ballot", {})
 
     for title in ("open nominations", "filled ballot", "filled with Yes and No"):
-        *confirmations, board = (await society.organiser.open(elections[title]))["questions"]
+        *confirmations, board = (await open_by_name_if_exposed(society.organiser, elections[title]))["questions"]
         assert [question["options"] for question in confirmations] == ([["Yes", "No"]] if "Yes" in title else [])
         assert board["options"] == ["Emil Muller", "Finn Dahl", "Gus Lind"], title
         assert all("I can add." in about["text"] for about in board["about"])

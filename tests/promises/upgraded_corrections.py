@@ -4,15 +4,18 @@ from ballot.ledger.format.base64url import b64, unb64
 from tests.promises.stored_contests import MEMBERS, Society
 from tests.promises.stored_corrections import EDITED_LIMITS, ERASED
 from tests.promises.upgraded_contests import winners
+from tests.support.small_classes import open_by_name_if_exposed
 
 
 async def end_corrections(club, kept):
     society = Society(club)
     elections = {title: unb64(election["id"]) for title, election in kept.items()}
     for title in EDITED_LIMITS:
-        assert (await club.organiser.open(elections[title]))["questions"] == kept[title]["questions"], title
+        assert (await open_by_name_if_exposed(club.organiser, elections[title]))["questions"] == kept[title][
+            "questions"
+        ], title
 
-    await club.organiser.open(elections["correction drafted"])
+    await open_by_name_if_exposed(club.organiser, elections["correction drafted"])
     await society.vote(elections["correction drafted"], MEMBERS[0], [[0]])
     for title in ("corrected", "correction drafted"):
         assert (await club.organiser.election(elections[f"before {title}"]))["replaced_by"] == b64(elections[title])

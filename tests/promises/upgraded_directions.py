@@ -3,6 +3,7 @@
 from ballot.ledger.format.base64url import b64, unb64
 from tests.promises.stored_directions import HOLDER_NAME, INSTRUCTIONS, WEIGHTS, member_ids, vote_for_member
 from tests.support.directions import asking, motions
+from tests.support.small_classes import open_by_name_if_exposed
 from tests.support.town import refusal
 
 BALLOTS = {"yes": [0], "no": [1]}
@@ -40,7 +41,7 @@ async def end_directed_meeting(town, elections, holder):
     assert await refusal(vote_for_member(town, holder, elections["roof"], ids["early"], [1])) == "AlreadyIssued"
     await finish(elections["roof"], ["holder", "late"])
     for title in ("repeated fees", "garden"):
-        await organiser.open(elections[title])
+        await open_by_name_if_exposed(organiser, elections[title])
         await finish(elections[title], WEIGHTS)
 
     chair = organiser.chair(meeting)

@@ -12,6 +12,7 @@ from tests.promises.stored_session import (
     vote_with_proxies,
 )
 from tests.promises.upgraded_contests import winners
+from tests.support.small_classes import open_by_name_if_exposed
 
 
 async def end_session(club, kept):
@@ -35,7 +36,7 @@ async def end_meeting(society, elections):
 
     runoff = unb64((await organiser.second_round(elections["first round"]))["id"])
     for election, options in ((runoff, ["Ada", "Bo"]), (elections["motion"], ["Yes", "No"])):
-        [question] = (await organiser.open(election))["questions"]
+        [question] = (await open_by_name_if_exposed(organiser, election))["questions"]
         assert question["options"] == options
         for address, option in ((SECOND, 0), (HOLDER, 1), (THIRD, 1)):
             await vote_with_proxies(society, election, address, option)

@@ -114,6 +114,7 @@ def test_an_api_key_organises_and_audits_inside_an_event_loop(town, club):
     assert script.audit(lunch) == []
 
 
+@pytest.mark.small_classes
 def test_weights_proxies_and_a_shared_mailbox_use_one_wallet(town, club, tmp_path):
     family = new_address(town)
     lunch = club.create_election("Lunch", questions=[FRUIT], proxies=1)

@@ -39,6 +39,7 @@ def check(export, election, text, *options):
     return replay("test", election, "-", "--export", export, *options, text=text)
 
 
+@pytest.mark.small_classes
 def test_a_ballot_is_either_tested_or_cast(town, tmp_path):
     address = new_address(town)
     lunch = open_for(town, {address: 3, new_address(town): 1})
@@ -93,6 +94,7 @@ def test_what_cannot_be_tested_is_refused_with_its_cause(town, tmp_path):
     assert ada.election(blind).raw["voters"][0]["ballot_at"] is None
 
 
+@pytest.mark.small_classes
 def test_a_holder_seals_for_her_proxy(town, tmp_path):
     holder, giver = new_address(town), new_address(town)
     lunch = open_for(town, {holder: 1, giver: 2}, proxies=1)

@@ -1,4 +1,4 @@
-"""The owners of 120 flats decide on a new roof, each with their share of the house."""
+"""The owners of 120 flats decide on a new roof, each with their share of the house, and so by name."""
 
 from collections import Counter
 from decimal import Decimal
@@ -10,7 +10,6 @@ from tests.stories import console, crowd, golden
 from tests.stories.people import Person, press, says, vote
 from tests.stories.stage import Stage
 from tests.web.list_table import answer, use_column
-from tests.web.shots import PATIENCE_MS
 
 pytestmark = [pytest.mark.cluster, pytest.mark.extended]
 
@@ -47,7 +46,7 @@ class House:
         self.manager = Person(stage, "manager@linden.example")
         self.id = ""
 
-    async def the_manager_is_told_whose_votes_will_be_known_and_opens(self) -> None:
+    async def the_manager_learns_that_shares_show_votes_and_opens_by_name(self) -> None:
         await self.stage.make_organiser(self.manager.email)
         async with self.manager.sitting("office", self.console) as page:
             await console.begin(page, TITLE, "Linden Court Management", self.manager.email)
@@ -68,22 +67,22 @@ class House:
             await says(page, "That is 56 of 111 members.", "That is 500.001 of 1,000 shares.")
             await console.review(page)
             await says(page, "74 voters have that in common with nobody: their votes will be known. 4 voters have")
-            # The servers make a key for each of 78 weights.
-            await page.locator(console.SEND).wait_for(timeout=5 * PATIENCE_MS)
+            await expect(page.get_by_text("Secret, except for")).to_have_count(0)
+            await page.get_by_label("Vote by name").check()
+            await press(page, "Go on")
             await console.send_and_follow(page)
             await says(page, "The vote is open", "Voters still needed for the quorum: 56")
             self.id = console.election_on(page)
 
     async def owners_are_told_on_their_ballots(self) -> None:
-        for owner, weight, warnings, option in (
-            (WITH_TWO_FLATS, "10.105", ["others can tell how you voted"], "Yes"),
-            (ONE_OF_FOUR, "11.75", ["others may be able to tell how you voted"], "Abstain"),
-            (ONE_OF_TWELVE, "7.25", [], "No"),
+        for owner, weight, option in (
+            (WITH_TWO_FLATS, "10.105", "Yes"),
+            (ONE_OF_FOUR, "11.75", "Abstain"),
+            (ONE_OF_TWELVE, "7.25", "No"),
         ):
             invitation = await self.stage.link(address(owner), "vote")
             async with Person(self.stage, address(owner)).sitting("phone", invitation) as page:
-                await says(page, f"Your vote has a weight of {weight}.", *warnings)
-                await expect(page.get_by_text("Your vote is not secret")).to_have_count(len(warnings))
+                await says(page, f"Your vote has a weight of {weight}.", "will see how you voted, with your name")
                 await vote(page, [option])
 
     async def others_vote_and_the_roof_is_carried(self) -> None:
@@ -96,7 +95,7 @@ class House:
             await console.close(page)
             await press(page, "See the result")
             await expect(page.locator(".winner")).to_have_text("Carried.")
-            [minutes] = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
+            minutes = " ".join(await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf"))
             await golden.compare_page("homeowners", page)
             await expect(page.locator(".minutes")).to_contain_text("Quorum reached: 62 voted (needed: 56).")
             majority = "of all eligible shares were in favour. More than half was needed."
@@ -108,7 +107,7 @@ async def test_the_new_roof(stage: Stage) -> None:
     assert (len(SHARES), len(set(SHARES)), sum(SHARES)) == (120, 87, 1000)
     assert Counter(Counter(OWNERS).values()) == {1: 102, 2: 9}
     house = House(stage)
-    await house.the_manager_is_told_whose_votes_will_be_known_and_opens()
+    await house.the_manager_learns_that_shares_show_votes_and_opens_by_name()
     await house.owners_are_told_on_their_ballots()
     await house.others_vote_and_the_roof_is_carried()
     await stage.audited()

@@ -19,7 +19,7 @@ from tests.support.hosting import ADMIN, Machine, Outside
 from tests.support.town import FRUIT
 from tests.support.waiting import PATIENCE_S
 
-VOTERS = {"ada@example.org": 1, "bob@example.org": 1, "cy@example.org": 2}
+VOTERS = dict.fromkeys(("ada@example.org", "bob@example.org", "cy@example.org"), 2)
 
 
 class Club:

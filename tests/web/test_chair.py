@@ -182,7 +182,7 @@ async def test_the_room_waits_for_trustees_and_an_observer_only_watches(club, co
     town = club.town
     (chair, [ann]), tess, olga = await called(town, 1), await town.account(), await town.account()
     await chair.add_vote(motion())
-    await town.organiser.invite_trustee(chair.meeting, tess.email, "Tess")
+    await town.invite_blind_trustee(chair.meeting, tess.email, "Tess")
     await town.organiser.committee(chair.meeting).appoint(olga.email, "observer")
     await chair.begin()
     await town.caught_up()

@@ -219,7 +219,7 @@ async def test_a_trustee_holds_the_key_and_the_result_is_told_and_taken_along(
     voter, email = await club.town.voter(), f"tess{next(numbers)}@example.org"
     name = await club.draft(voter.account.email)
     organiser, election = club.town.organiser, unb64(name)
-    await organiser.invite_trustee(election, email, "Tess Teller")  # Through the API, it stays with blind signatures.
+    await club.town.invite_blind_trustee(election, email, "Tess Teller")
     await club.town.caught_up()
     async with console.at(f"{name}/trustees") as sue, club.at(f"/trustee/#{name}") as page:
         tess = Hands(page)

@@ -233,7 +233,7 @@ async def test_letters_are_offered_for_just_the_members_without_an_address(club,
 async def test_an_opening_that_is_not_what_was_shown_is_not_signed_and_a_corrected_member_keeps_the_code(club, console):
     town, name = club.town, await drafted(club)
     tess = Trustee(await town.account(), town.log(), await asyncio.to_thread(rsa.generate, 3072))
-    await town.organiser.invite_trustee(unb64(name), tess.account.email, "Tess")
+    await town.invite_blind_trustee(unb64(name), tess.account.email, "Tess")
     await town.caught_up()
     await tess.enrol(await tess.invitation(unb64(name)))
     (enrolled,) = (await town.organiser.trustees(unb64(name)))["invited"]

@@ -123,7 +123,7 @@ async def test_skipped_times_are_refused_and_a_colleagues_changes_are_shown_and_
 async def test_a_trustee_loses_a_key_before_and_after_the_opening_and_the_vote_is_given_up(club, console, tmp_path):  # noqa: F811
     election, organiser = unb64(await club.draft("gus@example.org")), club.town.organiser
     trustee = Trustee(await club.town.account(), club.town.log(), rsa.generate(3072))
-    await organiser.invite_trustee(election, trustee.account.email, "Lou")
+    await club.town.invite_blind_trustee(election, trustee.account.email, "Lou")
     await club.town.caught_up()
     await trustee.enrol(await trustee.invitation(election))
     await club.town.caught_up(trustee.account)

@@ -120,12 +120,13 @@ async def test_the_chair_is_led_through_a_tie_an_amendment_and_an_unopposed_offi
     assert winners(await secretary.results()) == [["Priya Nair"]]
 
 
+@pytest.mark.small_classes
 async def test_many_warnings_stay_in_sight_together(pages: Pages) -> None:
     committee = await Committee.of(pages.town)
     board = [LONG_NAME, "Anke Albers", "Bernd Brinkmann"]
     others = ["Clara Conradi", "Dieter Dorn", "Elke Eschenbach", "Frank Fuchs"]
     meeting = await committee.meeting(board + others, scheme="blind", quorum=9, proxies=2, one_office=True)
-    offices = [contest("Chair", "Ada", "Bo"), contest("Clerk", "Ada", "Cy")]
+    offices = [contest("Chair", "Ada", "Bo", rules={"ties": "lot"}), contest("Clerk", "Ada", "Cy")]
     vote = await committee.add_vote(meeting, contests=offices, one_office=True, description=DUES)
     ids = {line["name"]: line["id"] for line in (await Vote(committee, meeting).get("/roll"))["voters"]}
     for name in board + others[1:]:
@@ -142,6 +143,7 @@ async def test_many_warnings_stay_in_sight_together(pages: Pages) -> None:
         await is_all_in_sight(page, "crowded", IN_SIGHT.replace(" .now-facts,", ""))
 
 
+@pytest.mark.small_classes
 async def test_no_warnings_push_a_motion_or_its_majority_out_of_sight(pages: Pages) -> None:
     committee = await Committee.of(pages.town)
     owners = [LONG_NAME, *(f"Flat {number}" for number in range(8))]
@@ -154,7 +156,7 @@ async def test_no_warnings_push_a_motion_or_its_majority_out_of_sight(pages: Pag
     ids = {line["name"]: line["id"] for line in (await Vote(committee, meeting).get("/roll"))["voters"]}
     login = signed_in(pages.town.organiser_account)
     async with pages.at(f"/manage/#{meeting}/summary", script=login, viewport=LAPTOP) as page:
-        await says(page, "Every ballot shows", "counting by heads protects them")
+        await says(page, "Every ballot shows", "Each of them is told")
         await look(page, "secrecy-prepared")
     await committee.begin(meeting)
     for name in owners[:5]:

@@ -60,6 +60,7 @@ async def test_a_total_is_left_out_and_namesakes_are_kept_apart(pages: Pages, co
     }
 
 
+@pytest.mark.small_classes
 async def test_a_parent_votes_in_two_classes_online_and_on_paper(
     pages: Pages, console: Console, tmp_path: Path
 ) -> None:

@@ -171,7 +171,7 @@ async def test_a_hall_votes_on_phones_and_reads_the_verdict_on_the_wall(pages: P
 async def test_a_trustee_has_one_file_and_a_tap_for_each_key(pages: Pages) -> None:
     town, tess, passphrase = pages.town, "tess@hall.example", "four words of mine"
     chair, [member] = await called_with_members(town, 1)
-    await town.organiser.invite_trustee(chair.meeting, tess, "Tess")
+    await town.invite_blind_trustee(chair.meeting, tess, "Tess")
     await chair.begin()
     await member.arrive()
 

@@ -64,6 +64,7 @@ async def test_no_election_opens_with_a_quorum_above_its_roll(club):
         await club.town.open_for(["ada@example.org"], [Question("?", "motion", ANSWERS, 1, {"quorum": 2})])
 
 
+@pytest.mark.small_classes
 async def test_verdicts_go_by_the_roll_at_the_close_and_are_told_alike_everywhere(club, console):
     town = club.town
     voters = [await town.voter() for _ in BALLOTS]

@@ -137,10 +137,11 @@ async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_pa
     name = b64(chair.meeting)
     async with console.at(f"{name}/summary") as sue, pages.at(f"/meeting/#{name}", "phone") as phone:
         page = sue.page
-        await page.wait_for_selector("text=Most votes could be told from their weights")
+        await page.wait_for_selector("text=This vote would not be secret")
         await look(page, "suggested")
-        await page.click("button:has-text('Vote by name')")
-        await page.wait_for_selector("text=Not every vote is secret", state="detached")
+        await page.get_by_label("Vote by name").check()
+        await page.click(".secrecy-choice button")
+        await page.wait_for_selector(".secrecy-choice", state="detached")
         await go(page, "agenda")
         await add_vote(page, "Shall the manager stay?")
         await done(page)

@@ -79,7 +79,7 @@ async def test_the_opening_asks_for_the_organisation_and_paper_is_offered_in_its
         await expect(page.locator(".paper .people")).to_contain_text("1000")
         await expect(page.locator(".ballot-paper .letterhead")).to_have_text("Chor")
         await expect(page.locator(".ballot-paper li")).to_have_text(["Eva", "Max", "Niemand von diesen"])
-        await expect(page.locator(".ballot-paper section")).to_contain_text("Bei Gleichstand lost der Computer.")
+        await expect(page.locator(".ballot-paper section")).to_contain_text("Stichwahl oder Stichentscheid.")
         await sue.show(f"{b64(election)}/live")
         await page.click("#open-correct")
         await page.get_by_label("The vote is called off").check()
@@ -92,6 +92,7 @@ async def test_the_opening_asks_for_the_organisation_and_paper_is_offered_in_its
         await expect(page.get_by_role("button", name="See the result")).to_have_count(0)
 
 
+@pytest.mark.small_classes
 async def test_late_voters_get_their_group_from_the_same_column_as_before(club, console):
     organiser = club.town.organiser
     first_years = Question("Delegate?", "plurality", ["Ada", "Bo"], 1, groups=["L1"])
@@ -202,7 +203,7 @@ async def test_a_trustees_link_leads_to_her_step_and_opens_nothing_else(club):
     tess, other = await town.account(), await town.open_for(["other@next.example"], [motion("Another?")])
     election = await organiser.draft("Dues", [motion("Dues?")])
     await organiser.upload_roll(election, [RollMember(email=tess.email)])
-    await organiser.invite_trustee(election, tess.email, "Tess")
+    await town.invite_blind_trustee(election, tess.email, "Tess")
     await town.caught_up(tess)
     trustee = Trustee(tess, town.log(), rsa.generate(3072))
     await trustee.enrol(await trustee.invitation(election))

@@ -44,7 +44,8 @@ async def hold(town: Town) -> tuple[str, bytes]:
     voters = [await town.voter() for _ in BALLOTS]
     roll = {voter.account.email: weight for voter, (_, weight) in zip(voters, BALLOTS, strict=True)}
     question = Question("Who shall chair the club?", "irv", PEOPLE, 4)
-    election = await town.open_for({**roll, "absent@example.org": 5}, [question], "Board election 2027", **ABOUT)
+    absent = {f"absent{weight}.{number}@example.org": weight for weight in roll.values() for number in range(4)}
+    election = await town.open_for(roll | absent, [question], "Board election 2027", **ABOUT)
     for voter, (answer, _) in zip(voters, BALLOTS, strict=True):
         opened = await voter.fetch_election(election)
         await town.vote(voter, opened, answer)
@@ -65,7 +66,7 @@ async def test_the_loser_s_supporters_see_the_result_count_again_by_keyboard_and
         await expect(page.locator(".winner")).to_have_text(WINNER)
         await expect(page.locator(".result ~ p > a", has_text="Check this result")).to_be_visible()
         await expect(page.locator("main > .notice, .about .lead, .turnout svg")).to_have_count(0)
-        await expect(page.get_by_text("6 of 7 voters have voted")).to_be_visible()
+        await expect(page.get_by_text("6 of 30 voters have voted")).to_be_visible()
         await fits_in_both_colour_schemes(page)
         await page.get_by_role("link", name="Check this result").press("Enter")
         await page.get_by_role("button", name="Check everything").wait_for()

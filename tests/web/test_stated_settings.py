@@ -38,7 +38,8 @@ QUESTION_FIELDS = {
 ELECTION_FIELDS = {"paper": True, "proxies": 2}
 OTHER_SETTINGS = {
     "shown as the ballot": "title description questions contests text full_text options about rules lists",
-    "stated by other parts of the review": "one_office opens_at closes_at time_zone audience scheme k way late_voters",
+    "stated by other parts of the review": "one_office opens_at closes_at time_zone audience scheme k way late_voters "
+    "exposed_voters",
     "only for a meeting, whose desk states it": "needs_quorum",
     "set by the server, to do what the stated majority says": "half_suffices",
     "without effect on a count": "language organised_by contact personal_links organiser_key claims_s epochs call "

@@ -9,7 +9,8 @@ import { html, nothing, render } from "../ui/vendor/lit-html.js";
 import { motionsOf, numberedItems, quorumKey } from "./notice.mjs";
 
 /**
- * @typedef {{number: string, name: string, email?: string, postal: string, code: string, link: string, kind?: Kind}} Letter
+ * @typedef {{number: string, name: string, email?: string, postal: string, code: string, link: string, kind?: Kind,
+ *   is_exposed?: boolean}} Letter `is_exposed`: her weight or group may show how she voted.
  * @typedef {"invitation" | "reminder" | "replacement"} Kind
  * @typedef {object} Batch
  * @property {any} election As the API shows it.
@@ -100,7 +101,7 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
   const closes = closesAt ? strong(moment(closesAt, election)) : words["letter.by_hand"];
   const isUndated = closesAt && Date.parse(closesAt) <= Date.parse(nominateUntil); // That deadline must still move.
   const isNamedVote = isNamed(election) && !election.meeting;
-  const isLong =
+  const hasLongTexts =
     isNamedVote ||
     quorum ||
     `${title}${organisation}${contact}${phone}${notice?.place ?? ""}${notice?.chair ?? ""}`.length > 240;
@@ -111,10 +112,10 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
   const details = ["place", "chair"].map((name) => (notice?.[name] ? html`${say(name, notice)}<br />` : nothing));
   if (quorum) details.push(html`${say(quorum, { count: notice.needed?.toLocaleString(election.language) })}`);
   const groups = fingerprint.match(/.{4}/g).join(" ");
-  return ({ number, name, postal, code, link, kind = usual }) => html`
-    <header class=${isLong ? "small" : ""}><bdi>${organisation}</bdi>${logo}</header>
+  return ({ number, name, postal, code, link, kind = usual, is_exposed: isExposed = false }) => html`
+    <header class=${hasLongTexts || isExposed ? "small" : ""}><bdi>${organisation}</bdi>${logo}</header>
     ${addressee(name, postal)}
-    <div class="letter-text ${isLong ? "small" : ""}">
+    <div class="letter-text ${hasLongTexts || isExposed ? "small" : ""}">
       <h2>${say(kind)}</h2>
       <p>${name ? say("greeting.name", { name }) : say("greeting")}</p>
       <p>${say(`${kind}.text`, { title: strong(title) })}</p>
@@ -130,7 +131,7 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
       </div>
       <p>${opens ? html`${say("opens", { time: opens })}<br />` : nothing}${election.meeting ? details : isUndated ? nothing : say("closes", { time: closes })}</p>
       ${election.way === "both" ? html`<p>${say("both")}</p>` : nothing}
-      <p>${say("secret")}${isNamedVote ? html` ${say("named")}` : nothing}</p>
+      <p>${say("secret")}${isNamedVote ? html` ${say("named")}` : nothing}${isExposed ? html` ${strong(say("exposed"))}` : nothing}</p>
       ${contact || phone ? html`<p>${say("contact", { contact })} ${phone ? say("phone", { phone: html`<strong dir="ltr">${phone}</strong>` }) : nothing}</p>` : nothing}
       <p class="fingerprint">${say("fingerprint")}<br /><bdi dir="ltr">${groups}</bdi></p>
     </div>

@@ -4,8 +4,13 @@
 import { sheet } from "../manage/parts/sheet.mjs";
 import { shortAddress } from "./letters.mjs";
 
-/** The text of a CSV file. @param {Pick<import("./letters.mjs").Batch, "fingerprint" | "letters">} batch */
-export function mergeSheet({ fingerprint, letters }) {
+/**
+ * Returns the text of a CSV file.
+ * @param {Pick<import("./letters.mjs").Batch, "fingerprint" | "letters">} batch
+ * @param {string} [warning] For those whose weight or group may show how they voted.
+ */
+export function mergeSheet({ fingerprint, letters }, warning = "") {
+  const hasWarnings = letters.some((letter) => letter.is_exposed);
   const most = letters.reduce((most, { postal }) => Math.max(most, postal.split("\n").length), 1);
   const places = Array.from({ length: most }, (_, at) => at);
   const groups = fingerprint.match(/.{4}/g).join(" ");
@@ -18,10 +23,12 @@ export function mergeSheet({ fingerprint, letters }) {
     "link",
     "site",
     "fingerprint",
+    ...(hasWarnings ? ["warning"] : []),
   ];
-  const rows = letters.map(({ number, name, email, postal, code, link }) => {
+  const rows = letters.map(({ number, name, email, postal, code, link, is_exposed: isExposed }) => {
     const lines = postal.split("\n");
-    return [number, name, email, ...places.map((at) => lines[at] ?? ""), code, link, shortAddress(link), groups];
+    const cells = [number, name, email, ...places.map((at) => lines[at] ?? ""), code, link, shortAddress(link), groups];
+    return hasWarnings ? [...cells, isExposed ? warning : ""] : cells;
   });
   return sheet([head, ...rows]);
 }

@@ -143,7 +143,7 @@ export class Directing {
       <h2>${title}</h2>
       ${proxies.giverLine(member)}
       <p>${t("directions.intro")} ${t("proxy.gave.meeting")}</p>
-      ${this.#form(member).view(this.#items, { member, holder })} ${proxies.problemAt(member.id)}
+      ${proxies.exposureNotice(member)} ${this.#form(member).view(this.#items, { member, holder })} ${proxies.problemAt(member.id)}
       <div class="actions">
         ${button(t("proxy.submit"), { kind: "main", type: "submit", busy: proxies.busy })}
         ${button(t("vote.cancel"), { kind: "quiet", onClick: () => this.#fold(member) })}
@@ -192,7 +192,7 @@ export class Directing {
         <summary>${t(hasAnswers ? "directions.change" : "proxy.instructions")}</summary>
         <form novalidate @submit=${onSubmit}>
           <h2 class="unseen">${t("proxy.title")}</h2>
-          ${form.view(this.#items, parties)} ${isUnfolded ? proxies.problemAt(member.id) : nothing}
+          ${proxies.exposureNotice(member)} ${form.view(this.#items, parties)} ${isUnfolded ? proxies.problemAt(member.id) : nothing}
           ${button(t("proxy.instructions.save"), { kind: "main", type: "submit", busy: proxies.busy })}
         </form>
       </details>

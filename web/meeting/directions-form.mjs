@@ -175,8 +175,11 @@ export class DirectionsForm {
     };
     const label = t(pending.length ? "directions.text" : "proxy.instructions");
     const hint = pending.length ? t("directions.text.hint") : t("proxy.instructions.hint");
-    const about = html`<p class="small">${parts("directions.secrecy", { name })}</p><p class="small">${parts("directions.advice", { name })}</p>`;
+    const secrecy = html`<p class="small">${parts("directions.secrecy", { name })}</p>`;
+    const about = html`${pending.every(({ named }) => named) ? nothing : secrecy}<p class="small">${parts("directions.advice", { name })}</p>`;
+    const namedVotes = notice({ kind: "warn", title: t("vote.named"), text: t("vote.named.text") });
     return html`<div class="directions">
+      ${pending.some(({ named }) => named) && !parties.onPaper ? namedVotes : nothing}
       ${pending.map((item) => keyed(item.id, this.#item(item, answersOn(item, answers), parties)))}
       ${field({ name: this.name, value: this.#text, label, hint, lines: true, maxlength: 1000, onInput })}
       ${pending.length && !parties.onPaper ? about : nothing}
@@ -208,6 +211,7 @@ export class DirectionsForm {
     const isContest = "candidates" in item;
     return html`<fieldset class=${isContest ? "election" : "motion"} @keydown=${isContest ? stayOnEnter : nothing}>
       <legend>${hasTitle ? html`<span class="hint">${asWritten(title)}</span>` : nothing}${asWritten(text)}</legend>
+      ${item.named ? html`<p><span class="tag warn">${t("vote.named")}</span></p>` : nothing}
       ${fullText(item.description)} ${fullText(isContest ? item.ballot.fullText : item.full_text)}
       ${attachmentList(this.page, item.vote, item.attachments)} ${exclusionNotice(item, parties)}
       ${this.#outdated.has(id) ? notice({ kind: "warn", text: t("directions.outdated") }) : adviceNotice(item, answers)}

@@ -42,7 +42,7 @@ function ownId(member) {
 
 export class Proxies extends Work {
   /** @type {Omit<Schemas["ProxyList"], "most">} */
-  #shown = { election: "", proxies: [], offers: [], named_holder: null, ended_offers: [] };
+  #shown = { election: "", proxies: [], offers: [], named_holder: null, ended_offers: [], exposed: [] };
   /** @type {import("../meeting/directing.mjs").Directing | null} Only in a meeting, and once it is needed. */
   #directing = null;
   /** By member: the holder whom she is naming. @type {Record<string, string>} */
@@ -161,6 +161,12 @@ export class Proxies extends Work {
   /** The proxy that this member offered, while its holder has not accepted it. @param {string} member */
   offeredBy(member) {
     return this.#shown.offers.find((offer) => offer.member.id === member);
+  }
+
+  /** Warns a member whose weight or group would show how her holder votes for her. @param {{id: string}} member */
+  exposureNotice({ id }) {
+    if (!this.#shown.exposed.includes(id)) return nothing;
+    return notice({ kind: "warn", title: t("vote.exposed"), text: t("vote.exposed.few") });
   }
 
   /** What this own member can do, or has done. @param {Member} member */
@@ -296,6 +302,7 @@ export class Proxies extends Work {
     const about = { label: t("proxy.instructions"), hint: t("proxy.instructions.hint"), lines: true, maxlength: 1000 };
     return html`<details class="instructions"><summary>${t("proxy.instructions")}</summary>
       <form novalidate @submit=${onSubmit}>
+        ${this.exposureNotice(proxy.member)}
         ${field({ name, value, ...about, error: this.errorAt(name), onInput })}
         ${saved && !(id in this.#instructions) ? notice({ kind: "good", text: t("proxy.instructions.saved") }) : button(t("proxy.instructions.save"), { type: "submit", busy: this.busy })}
       </form>

@@ -56,6 +56,7 @@ async def test_a_copy_is_made_once_opens_and_is_only_the_organisers_to_make(town
     assert await refusal(Organiser((await town.account()).api).copy(source)) == "NotOrganiser"
 
 
+@pytest.mark.small_classes
 async def test_a_quorum_is_watched_and_a_second_round_is_between_the_best(town: Town) -> None:
     voters = [await town.voter() for _ in range(3)]
     roll = {voter.account.email: weight for voter, weight in zip(voters, (3, 2, 2), strict=True)}

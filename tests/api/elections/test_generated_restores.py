@@ -252,6 +252,7 @@ class Club:
 @pytest.mark.parametrize(
     "seed", [seed if seed == 2 else pytest.param(seed, marks=pytest.mark.extended) for seed in SEEDS]
 )
+@pytest.mark.small_classes
 async def test_nobody_is_counted_twice_and_no_kept_or_returned_ballot_is_missing(town, seed, tmp_path, monkeypatch):
     monkeypatch.setattr(orders, "LASTS_US", 48 * orders.LASTS_US)  # The ledger's clock will be a day ahead.
     club = Club(town, seed)

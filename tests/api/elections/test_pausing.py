@@ -145,6 +145,7 @@ async def test_a_retry_records_the_ballot_that_a_crash_cut_off(town, kept):
     assert (await town.audit()).passed
 
 
+@pytest.mark.small_classes
 async def test_a_credential_of_another_weight_is_refused(town):
     light, heavy = await device(town), await device(town)
     election = await town.open_for({light.account.email: 1, heavy.account.email: 5})

@@ -102,6 +102,7 @@ async def mail_to(town, address, kind):
 
 
 @pytest.mark.parametrize("seeds", [range(4), pytest.param(range(4, 8), marks=pytest.mark.extended)])
+@pytest.mark.small_classes
 async def test_a_restore_and_an_organiser_make_the_same_repeat(town, committee, seeds):
     deputy = await town.account()
     pairs = []

@@ -25,7 +25,7 @@ async def test_the_organiser_hears_once_that_all_trustees_are_ready(town: Town) 
     election = await town.organiser.draft("Two keys", [FRUIT])
     trustees = [Trustee(await town.account(), town.log(), rsa.generate(3072)) for _ in range(2)]
     for trustee, name in zip(trustees, ("Tess", "Tom"), strict=True):
-        await town.organiser.invite_trustee(election, trustee.account.email, name)
+        await town.invite_blind_trustee(election, trustee.account.email, name)
     await town.caught_up()
     for trustee in trustees:
         assert not town.letters("The trustees are ready: Two keys")
@@ -51,7 +51,7 @@ async def test_only_the_trustee_whose_key_is_missing_is_reminded(town: Town) -> 
     await town.organiser.upload_roll(election, ["absent@example.org"])
     tess, tom = [Trustee(await town.account(), town.log(), rsa.generate(3072)) for _ in range(2)]
     for trustee, name in ((tess, "Tess"), (tom, "Tom")):
-        await town.organiser.invite_trustee(election, trustee.account.email, name)
+        await town.invite_blind_trustee(election, trustee.account.email, name)
         await trustee.enrol(await trustee.invitation(election))
     await town.organiser.open(election)
     assert await refusal(remind(town, election)) == "NotPublished"

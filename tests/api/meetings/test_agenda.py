@@ -127,7 +127,7 @@ async def test_a_repeat_and_a_copy_keep_what_was_decided_about_a_vote(town: Town
     await post(repeat, "cancel", {})
     await town.organiser.change_roll(chair.meeting, change=[{"id": b64(absent), "email": "corrected@agenda.example"}])
     third, copy = await post(repeat, "repeat", {}), await post(repeat, "copy", {"voters": False})
-    assert third["questions"][0]["options"] == copy["questions"][0]["options"] == ["Cy"]
+    assert third["nominees"] == copy["nominees"] == ["Cy"]
     assert (third["title"], third["scheme"]) == ("Who chairs next year?", "open")
     exclusions = (await office.ask("GET", f"/api/meetings/{b64(chair.meeting)}/exclusions")).json()["exclusions"]
     assert {exclusion["vote"] for exclusion in exclusions} == {b64(vote), second["id"], third["id"]}

@@ -60,7 +60,9 @@ async def test_a_by_election_for_one_of_two_seats_leaves_the_other_open(committe
 async def test_no_other_way_fills_a_seat_that_has_a_by_election(committee):
     meeting = await committee.meeting()
     unopposed = await committee.add_vote(meeting, contests=[contest("Office", "Ada", if_unopposed="elected")])
-    counted = await committee.add_vote(meeting, contests=[contest("Board", "Ada", "Bo", rules={"seats": 2})])
+    counted = await committee.add_vote(
+        meeting, contests=[contest("Board", "Ada", "Bo", rules={"seats": 2}, if_unopposed="ballot")]
+    )
     await counted.open()
     await counted.count({"Ada": 7, "Bo": 7})
     for item, route in ((unopposed, "/repeat"), (counted, "/second-round")):

@@ -174,6 +174,7 @@ def verdicts_in(report):
 @pytest.mark.parametrize(
     "seed", [pytest.param(seed, marks=[pytest.mark.extended] * (seed >= IN_CI)) for seed in range(MEETINGS)]
 )
+@pytest.mark.small_classes
 async def test_the_desk_the_minutes_and_both_audits_agree_on_each_sittings_quorum(committee, seed, tmp_path):
     town = committee.town
     meeting = GeneratedMeeting(committee, Random(seed), ("heads", "weight")[seed // 2 % 2], has_codes=bool(seed % 2))

@@ -172,7 +172,7 @@ async def test_a_further_organiser_chairs_and_adds_a_second_round(town: Town) ->
 async def test_a_trustee_is_invited_once_and_has_a_new_key_for_each_vote(town: Town) -> None:
     chair, [ann, bob] = await called(town, 2)
     first, account, keys = await chair.add_vote(motion()), await town.account(), KeysInMemory()
-    await town.organiser.invite_trustee(chair.meeting, account.email, "Tess")
+    await town.invite_blind_trustee(chair.meeting, account.email, "Tess")
     await chair.begin()
     await town.caught_up()
     await asyncio.gather(ann.arrive(), bob.arrive())
@@ -221,6 +221,7 @@ async def test_a_member_is_erased_after_the_meeting_from_all_its_rolls(town: Tow
     assert (await chair.minutes())["held"][0]["presence"]["present"] == 2
 
 
+@pytest.mark.small_classes
 async def test_a_latecomer_to_a_weighted_vote_is_told_that_she_is_not_on_its_roll(town: Town) -> None:
     chair = await town.organiser.call_meeting("Owners")
     members = [Attendee(await town.voter(), chair.meeting) for _ in range(3)]

@@ -42,7 +42,7 @@ async def test_running_votes_come_first_then_counted_ones_then_the_agenda(commit
     welcome = await add_item(committee, meeting, "Welcome")
     tied = await committee.add_vote(meeting, contests=[office("Secretary", "Colin", "Priya", ties="decide")])
     unopposed = await committee.add_vote(meeting, contests=[contest("Chair", "Ada", unopposed=True)])
-    by_lot = await committee.add_vote(meeting, contests=[office("Treasurer", "Bo", "Cy")])
+    by_lot = await committee.add_vote(meeting, contests=[office("Treasurer", "Bo", "Cy", ties="lot")])
     hands = await committee.add_vote(meeting, questions=[MOTION])
     phones = await committee.add_vote(meeting, questions=[motion("That the fee be raised")])
     farewell = await add_item(committee, meeting, "Any other business")
@@ -161,7 +161,9 @@ async def test_an_exclusion_can_cost_one_vote_its_quorum(committee):
 
 async def test_a_seat_that_needs_new_candidates_is_stated_as_vacant(committee):
     meeting = await committee.meeting()
-    board = await committee.add_vote(meeting, contests=[contest("Board", "Ada", "Bo", rules={"seats": 2})])
+    board = await committee.add_vote(
+        meeting, contests=[contest("Board", "Ada", "Bo", rules={"seats": 2}, if_unopposed="ballot")]
+    )
     clerk = await committee.add_vote(meeting, contests=[contest("Clerk", "Cy", unopposed=True)])
     await hold(board, {"Ada": 7, "Bo": 7})
     for vote, name in ((board, "Bo"), (clerk, "Cy")):

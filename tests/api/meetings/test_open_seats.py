@@ -15,10 +15,10 @@ async def test_a_ruling_settles_a_runoff_that_needs_no_majority(committee, tmp_p
     first = await committee.add_vote(await committee.meeting(), questions=[chair])
     await first.open()
     await first.count({"Ada": 3, "Bo": 2, "Cy": 1})
-    usual = await first.make("/second-round")
-    assert (await usual.get())["questions"][0]["rules"]["ties"] == "open"
-    await usual.post("/cancel")
-    runoff = await first.make("/second-round", decide_ties=True)
+    strict = await first.make("/second-round", decide_ties=False)
+    assert (await strict.get())["questions"][0]["rules"]["ties"] == "open"
+    await strict.post("/cancel")
+    runoff = await first.make("/second-round")
     await runoff.open()
     await runoff.count({"Ada": 3, "Bo": 3})
     await runoff.post("/rulings", kind="tie", candidates=["Ada", "Bo"], chosen=["Bo"], reason="By lot.")

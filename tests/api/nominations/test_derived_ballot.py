@@ -18,6 +18,7 @@ BOTH = [{"needs": ">1/2", "of": "roll", "by": "heads"}, {"needs": ">=2/3", "of":
 ROOF = {"text": "Roof?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1, "rules": {"conditions": BOTH}}
 
 
+@pytest.mark.small_classes
 async def test_a_derived_ballot_works_with_every_way_to_vote(town, club):
     await club.drafts("derived", paper=True, proxies=1, questions=[ROOF])
     (club.folder / "members.csv").write_text("Member no.;Name;Weight\n7;Ada;2\n8;Bo;4\n9;Cy;5\n")

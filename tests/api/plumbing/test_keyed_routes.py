@@ -1,6 +1,7 @@
 """An Idempotency-Key with a second request: it is refused or carried out, but never reported as done and dropped."""
 
 import secrets
+from dataclasses import replace
 from unittest.mock import patch
 
 import pytest
@@ -177,7 +178,7 @@ async def give_codes(script, committee):
 
 async def lose_the_key(script, committee):
     town = script.town
-    vote = await committee.draft(questions=[BOARD], scheme="mixnet")
+    vote = await replace(committee, weights=(1, 1, 1)).draft(questions=[BOARD], scheme="mixnet")
     script.ids["election"] = vote.id
     [trustee] = await invite_trustees(town, unb64(vote.id), 1)
     with patch.object(trustee, "_send") as send:
@@ -197,7 +198,7 @@ async def vote_blindly(script, committee):
     election = await town.draft([voter])
     script.ids["election"] = b64(election)
     trustee = Trustee(await town.account(), town.log(), rsa.generate(3072))
-    await town.organiser.invite_trustee(election, trustee.account.email, "Tess")
+    await town.invite_blind_trustee(election, trustee.account.email, "Tess")
     await town.caught_up()
     with script.altering(trustee.account, "enrolTrustee", "n"):
         await trustee.enrol(await trustee.invitation(election))

@@ -251,6 +251,7 @@ class Evening:
 
 
 @pytest.mark.parametrize("seed", range(MEETINGS))
+@pytest.mark.small_classes
 async def test_a_holder_who_follows_her_phone_gets_the_count_that_her_members_directed(town, seed):
     rng = Random(seed)
     scheme = SCHEMES[seed % len(SCHEMES)]

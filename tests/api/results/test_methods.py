@@ -14,10 +14,10 @@ pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 TITLE = "Assembly with every method"
 QUESTIONS = [
     Question("Board?", "stv", ["Ada", "Bo", "Cy"], 3, {"seats": 2}),
-    Question("Chair?", "plurality", ["Ada", "Bo"], 1, write_ins=1, declared=["Di"]),
-    Question("Name?", "majority_judgement", ["Union", "League"], 2, grades=["Good", "Fair", "Poor"]),
-    Question("Seat?", "schulze", ["Rome", "Oslo", "Bern"], 3),
-    Question("Day?", "score", ["Mon", "Tue"], 2, {"max_score": 5}),
+    Question("Chair?", "plurality", ["Ada", "Bo"], 1, {"ties": "lot"}, write_ins=1, declared=["Di"]),
+    Question("Name?", "majority_judgement", ["Union", "League"], 2, {"ties": "lot"}, grades=["Good", "Fair", "Poor"]),
+    Question("Seat?", "schulze", ["Rome", "Oslo", "Bern"], 3, {"ties": "lot"}),
+    Question("Day?", "score", ["Mon", "Tue"], 2, {"max_score": 5, "ties": "lot"}),
 ]
 BALLOTS: list[tuple[Choice, int]] = [
     ([[0, 1], ["DI"], [0, 1], [1, 2, 2], [5, 0]], 1),
@@ -55,6 +55,7 @@ def held(town: Town) -> tuple[dict[str, Any], Report]:
     return town.run(hold(town))
 
 
+@pytest.mark.small_classes
 def test_every_question_is_counted_by_its_method_in_the_unit_of_the_weights(
     held: tuple[dict[str, Any], Report],
 ) -> None:
@@ -67,6 +68,7 @@ def test_every_question_is_counted_by_its_method_in_the_unit_of_the_weights(
     assert [result["blank"] for result in tally["questions"]] == [0, 5, 0, 1, 0]
 
 
+@pytest.mark.small_classes
 def test_a_declared_name_counts_by_name_and_another_as_such(held: tuple[dict[str, Any], Report]) -> None:
     chair = held[0]["questions"][1]
     assert chair["rounds"][0]["votes"] == {"0": 0, "1": 0, "2": 1, "3": 1}
@@ -74,6 +76,7 @@ def test_a_declared_name_counts_by_name_and_another_as_such(held: tuple[dict[str
     assert chair["winners"] == [2]
 
 
+@pytest.mark.small_classes
 def test_the_audit_passes_and_says_what_the_silent_could_have_weighed(held: tuple[dict[str, Any], Report]) -> None:
     _, report = held
     assert report.findings == []

@@ -29,6 +29,7 @@ async def assert_the_audit_agrees(town, election, results):
 
 
 @pytest.mark.parametrize("scheme", ["blind", "open", "mixnet"])
+@pytest.mark.small_classes
 async def test_a_winner_declines_and_the_ballots_are_counted_again(town, scheme):
     voters = [await town.voter() for _ in range(2)]
     roll = {voter.account.email: weight for voter, weight in zip(voters, (3, 2), strict=True)}

@@ -79,6 +79,7 @@ async def close_with_paper(town, election, member, answer):
     await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
 
 
+@pytest.mark.small_classes
 async def test_a_unions_vice_president_is_struck_from_the_later_count(town, checked):
     voters, roll = await enrolled(town, [(4, ""), (3, ""), (2, "")])
     offices = [
@@ -140,6 +141,7 @@ async def test_a_senates_executive_settles_the_tie_for_a_place_in_the_runoff(tow
     assert seated(await checked(first)) == ["Cy"]
 
 
+@pytest.mark.small_classes
 async def test_a_bishop_needs_both_houses_in_every_round(town, checked):
     voters, roll = await enrolled(town, [(1, "Clergy"), (1, "Laity"), (1, "Laity")])
     first = await town.open_for(roll, [office(conditions=HOUSES)], paper=True)
@@ -153,6 +155,7 @@ async def test_a_bishop_needs_both_houses_in_every_round(town, checked):
     assert [(seat["name"], seat["round"]) for seat in (await checked(first))["decision"][0]["seats"]] == [("Bo", 2)]
 
 
+@pytest.mark.small_classes
 async def test_a_mix_net_counts_each_house_apart(town, checked):
     voters, roll = await enrolled(town, [(1, "Clergy"), (3, "Laity")])
     election, trustees = await open_mixnet(town, roll, [motion(conditions=HOUSES)], n=1)

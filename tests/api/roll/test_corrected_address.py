@@ -110,6 +110,7 @@ async def test_the_ballot_of_an_open_vote_moves_to_the_right_address_and_is_cast
     await club.check_stranger(vote.id)
 
 
+@pytest.mark.small_classes
 async def test_she_casts_a_secret_ballot_too(server):
     club = await Club.of(server)
     vote = await club.open_in_meeting(scheme="blind")

@@ -17,6 +17,7 @@ ROOF = Question("Roof?", "motion", ["Yes", "No"], 1, {"of": "roll", "quorum": 2,
 NORTH = Question("Delegate?", "plurality", ["Ada", "Bo"], 1, {"quorum": "1/2"}, groups=["North"])
 
 
+@pytest.mark.small_classes
 def test_each_question_is_decided_by_the_shares_of_those_entitled(town: Town) -> None:
     async def story() -> None:
         north, south, at = await town.voter(), await town.voter(), town.organiser

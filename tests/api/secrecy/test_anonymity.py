@@ -196,7 +196,7 @@ async def test_the_nodes_discard_their_keys_to_a_vote_that_is_annulled_while_it_
 async def test_a_trustee_finds_the_annulment_in_the_log_and_keeps_her_key(town):
     chair, election, [phone], _ = await sitting(town, 1)
     account = await town.account()
-    await town.organiser.invite_trustee(chair.meeting, account.email, "Tess")
+    await town.invite_blind_trustee(chair.meeting, account.email, "Tess")
     await town.caught_up()
     trustee = Trustee(account, town.log(), await asyncio.to_thread(rsa.generate, 3072))
     await trustee.enrol(await trustee.invitation(election))
@@ -298,6 +298,7 @@ async def test_the_only_student_of_her_year_hides_among_those_who_get_the_same_q
     await town.organiser.cancel(copy)
 
 
+@pytest.mark.small_classes
 async def test_weights_that_no_question_uses_are_dropped_and_come_back_with_one_that_does(town):
     soon = datetime.now(UTC) + timedelta(days=1)
     election = await town.organiser.draft("Owners", motion(count_by="heads")["questions"], opens_at=soon.isoformat())

@@ -40,6 +40,7 @@ async def finished_roll(town: Town, *members: RollMember) -> list[str]:
 
 
 @pytest.mark.parametrize("differs", [{"group": "North"}, {"weight": 2}])
+@pytest.mark.small_classes
 async def test_epochs_are_held_back_if_ballots_can_be_told_apart(town: Town, differs: dict) -> None:
     questions = [FRUIT, Question("Who speaks for them?", "plurality", ["Ada", "Bo"], 1, groups=["North"])]
     election = await town.organiser.draft(

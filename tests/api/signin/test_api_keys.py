@@ -179,6 +179,7 @@ async def test_a_nightly_job_runs_the_commands_with_a_key(town, tmp_path, monkey
     assert key not in "".join(path.read_text() for path in (tmp_path / "job").iterdir())
 
 
+@pytest.mark.small_classes
 async def test_a_limited_key_changes_the_roll_only_until_the_opening(town):
     owner, _ = await organiser(town)
     api = script(town, await create(owner, "limited"))

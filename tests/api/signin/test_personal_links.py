@@ -121,6 +121,7 @@ async def test_erasure_ends_the_link(town: Town) -> None:
     assert await refusal(ballots(login, election)) == "NotAuthenticated"
 
 
+@pytest.mark.small_classes
 async def test_one_link_serves_a_whole_meeting_and_the_proxies_that_its_owner_holds(town: Town) -> None:
     chair, emails = (
         await town.organiser.call_meeting("Owners", personal_links=True, proxies=1),

@@ -63,6 +63,7 @@ async def hold_vote(town, scheme):
     return election
 
 
+@pytest.mark.small_classes
 async def test_each_scheme_takes_the_longest_answers_and_both_audits_agree_with_the_server(town):
     elections = {scheme: await hold_vote(town, scheme) for scheme in ("blind", "mixnet", "open")}
     export = await town.export()

@@ -57,6 +57,7 @@ async def enter_with_second_organiser(town, election, batches):
 
 @pytest.mark.parametrize("is_sealed", [False, pytest.param(True, marks=pytest.mark.extended)])
 @pytest.mark.parametrize("scheme", ["blind", "open", "mixnet"])
+@pytest.mark.small_classes
 async def test_weighted_votes_in_person_by_proxy_and_on_paper(town, scheme, is_sealed):
     organiser = town.organiser
     holder = await town.voter()

@@ -6,7 +6,7 @@ import { hex } from "../../lib/format/bytes.mjs";
 import { api } from "../../ui/api.mjs";
 import { branding } from "../../ui/branding.mjs";
 import { saveFile } from "../../ui/files.mjs";
-import { t } from "../../ui/i18n.mjs";
+import { askWords, t } from "../../ui/i18n.mjs";
 import { linkMaker } from "./giving.mjs";
 
 /** @typedef {import("./compared.mjs").Holder} Holder */
@@ -19,7 +19,8 @@ async function batchOf(desk, holders) {
   await desk.reload(); // Paper cannot be corrected, and somebody may have changed the agenda or a date meanwhile.
   const { election, meeting, isObserver } = desk;
   const { madeBy, linkFor } = await linkMaker(desk);
-  const letter = ({ member, code = "" }) => ({ ...member, code, link: linkFor(code) });
+  const exposed = new Set((await api.get(`/api/elections/${election.id}/secrecy`)).voters_to_tell);
+  const letter = ({ id, member, code = "" }) => ({ ...member, code, link: linkFor(code), is_exposed: exposed.has(id) });
   const notice = meeting && (await api.get(`/api/meetings/${meeting.id}/notice`));
   // A few letters for latecomers do not change the numbers that the other members have.
   if (meeting?.state === "planned" && !isObserver && 2 * holders.length > election.roll_size)
@@ -52,5 +53,7 @@ export function putLettersAway() {
 
 /** @param {import("../desk.mjs").Desk} desk @param {Holder[]} holders */
 export async function saveForMerge(desk, holders) {
-  saveFile(`${t("stage.letters")} ${desk.election.title}.csv`, mergeSheet(await batchOf(desk, holders)), "text/csv");
+  const batch = await batchOf(desk, holders);
+  const words = Object.assign({}, ...(await askWords(batch.election.language, ["letter"])));
+  saveFile(`${t("stage.letters")} ${desk.election.title}.csv`, mergeSheet(batch, words["letter.exposed"]), "text/csv");
 }

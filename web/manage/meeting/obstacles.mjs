@@ -27,7 +27,8 @@ export class Obstacles extends Component {
 
   /** Throws Refused, NoAnswer. */
   async load() {
-    this.#found = (await api.get(`${this.desk.meetingPath}/obstacles`)).obstacles;
+    const { obstacles } = await api.get(`${this.desk.meetingPath}/obstacles`);
+    this.#found = obstacles.filter(({ refusal }) => refusal !== "NotSecret"); // That one has a form of its own.
   }
 
   /** Draws what stops this vote. @param {Schemas["Obstacle"]} obstacle @param {Schemas["ElectionView"]} vote */

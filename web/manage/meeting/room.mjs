@@ -195,7 +195,7 @@ export class Screen extends Component {
     return html`
       <p class="lead">${t("chair.planned", figures)}</p>
       ${presence.members ? nothing : notice({ kind: "warn", text: html`<a href=${address(desk.election.id, "voters")}>${t("next.voters")}</a>` })}
-      ${this.obstacles.view()} ${this.classes.secrecyLine()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
+      ${this.obstacles.view()} ${this.classes.choiceCard()} ${this.classes.secrecyLine()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
       <div class="actions">${this.controls.button(t("chair.begin"), this.steps.post("begin"), "main")}
         ${this.tellers.dialog.button(this.tellers.label)}</div>
       <section class="card addresses">${this.#addresses()} ${this.#projectorButton()}</section> ${this.tellers.view()}

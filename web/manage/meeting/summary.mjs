@@ -89,9 +89,10 @@ export class Screen extends Component {
       if (!this.#has(row.screen)) return { ...row, screen: "" };
       return this.#mayChange ? row : { ...row, action: t("chair.view") };
     });
+    const nextStep = this.classes.needsChoice ? nothing : this.#nextStep(faults);
     return html`${unfinishedCopyNotes()}${desk.problems()}<div class="draft-summary with-side">
-      <div>${copyTasksView(desk)}${summaryRows(desk, rows, faults)}</div>
-      <div class="side stack">${this.#isPlanning ? this.#nextStep(faults) : reuseButton(desk)} ${this.#menu(rows)}</div>
+      <div>${copyTasksView(desk)}${this.classes.choiceCard()}${summaryRows(desk, rows, faults)}</div>
+      <div class="side stack">${this.#isPlanning ? nextStep : reuseButton(desk)} ${this.#menu(rows)}</div>
     </div>${this.#readers.dialogView()}`;
   }
 
@@ -176,7 +177,8 @@ export class Screen extends Component {
     const titles = others.map(({ title }) => title).join(" · ");
     const exceptions = html`<div class="small soft">${t(election.named ? "chair.except.secret" : "chair.except.named", { titles })}</div>`;
     const causes = html`<div class="secrecy-causes">${this.classes.secrecy()}</div>`;
-    const usual = election.named ? t("summary.named") : row.text;
+    const secret = this.classes.needsChoice ? t("secrecy.choice.title") : row.text;
+    const usual = election.named ? t("summary.named") : secret;
     return { ...row, text: [usual, titles ? exceptions : nothing, causes] };
   }
 

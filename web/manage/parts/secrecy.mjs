@@ -8,7 +8,7 @@ import { html, nothing } from "../../ui/page.mjs";
 
 /**
  * @typedef {import("#api").Schemas["SecrecyWarning"]} Warning
- * @typedef {{isOpened?: boolean, inMeeting?: boolean}} Setting It decides which remedy is offered.
+ * @typedef {{isOpened?: boolean}} Setting It decides which remedy is offered.
  */
 
 const MAX_NAMED_CLASSES = 10;
@@ -37,10 +37,16 @@ function classesOf(warnings) {
 }
 
 /** @param {Warning["cause"]} cause @param {Warning[]} warnings @param {Setting} setting */
-function explanation(cause, warnings, { isOpened = true, inMeeting = false }) {
+function explanation(cause, warnings, { isOpened = true }) {
   if (cause === "turnout") return `${t("secrecy.all")} ${t(isOpened ? "secrecy.remedy.more" : "secrecy.remedy.tell")}`;
   if (cause !== "class")
     return `${t(`secrecy.${cause}`, { count: ballotsIn(warnings) })} ${t(`secrecy.remedy.${cause}`)}`;
+  const remedy = isOpened ? "secrecy.remedy.more" : "secrecy.remedy.tell";
+  return `${classExplanation(warnings)} ${t(remedy)}`;
+}
+
+/** Says whose weights or groups stand out. @param {Warning[]} warnings Those with the cause "class". */
+export function classExplanation(warnings) {
   const alone = ballotsIn(warnings.filter(({ people }) => people === 1));
   const few = ballotsIn(warnings) - alone;
   return [
@@ -48,7 +54,6 @@ function explanation(cause, warnings, { isOpened = true, inMeeting = false }) {
     alone && t("secrecy.alone", { count: alone }),
     few && t("secrecy.few", { count: few }),
     classesOf(warnings),
-    t(isOpened ? "secrecy.remedy.more" : inMeeting ? "secrecy.remedy.meeting" : "secrecy.remedy.class"),
   ]
     .filter(Boolean)
     .join(" ");
@@ -78,7 +83,7 @@ export function secrecyNotice(warnings, setting = {}) {
 export function secrecyLine(warnings, { isOpened = false, more = nothing } = {}) {
   if (!warnings.length) return nothing;
   return html`<div class="notice warn secrecy-line" role="status"><details><summary>${t("secrecy.title")}</summary>
-    <p>${paragraphs(warnings, { isOpened, inMeeting: true })}</p>${more}</details></div>`;
+    <p>${paragraphs(warnings, { isOpened })}</p>${more}</details></div>`;
 }
 
 /**

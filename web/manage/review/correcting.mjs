@@ -9,6 +9,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
 import { correctionBody } from "../contests/draft.mjs";
 import { openAndInvite } from "../draft/sending.mjs";
+import { radioButtons } from "../parts/choices.mjs";
 import { Component } from "../parts/component.mjs";
 import { Form } from "../parts/form.mjs";
 import { holdsTheOnlyKey } from "../parts/next.mjs";
@@ -25,6 +26,10 @@ export class Correcting extends Component {
   #key = crypto.randomUUID();
   /** How many voters no email reaches. */
   #unreached = 0;
+  /** Why it cannot be sent as a secret vote, once a node has said so. @type {Refused | null} */
+  #exposure = null;
+  /** What the organiser has chosen to do about that. */
+  #secrecy = "";
   form = new Form(this.desk, "", `reissue:${this.desk.election.id}`, { reason: "" });
   ownKey = new OwnKey(this.desk);
   scheme = this.desk.election.scheme;
@@ -74,7 +79,23 @@ export class Correcting extends Component {
     const key = html`<section class="panel"><h2>${t("reissue.key")}</h2>
       <div><p>${t("reissue.key.text")}</p>${this.ownKey.view()}</div></section>`;
     return html`${this.desk.election.converted ? notice({ kind: "warn", text: t("reissue.converted") }) : nothing}
-      ${this.ownKey.isChosen ? key : nothing}`;
+      ${this.ownKey.isChosen ? key : nothing} ${this.#secrecyChoice()}`;
+  }
+
+  #secrecyChoice() {
+    if (!this.#exposure) return nothing;
+    const { cause, values } = this.#exposure;
+    /** @type {import("../parts/choices.mjs").Option[]} */
+    const options = [["named", t("naming.choose"), t("naming.hint")]];
+    if (cause === "minority_exposed")
+      options.push([
+        "except",
+        t("secrecy.choice.except", { count: Number(values.count) }),
+        t("secrecy.choice.except.about"),
+      ]);
+    const choose = this.desk.updating((value) => (this.#secrecy = value));
+    return html`<section class="panel"><h2>${t("secrecy.choice.title")}</h2>
+      <fieldset><legend>${t("secrecy.choice")}</legend>${radioButtons("secrecy", options, this.#secrecy, choose)}</fieldset></section>`;
   }
 
   consequences() {
@@ -113,6 +134,8 @@ export class Correcting extends Component {
     const query = isSigned ? `?order=${await (await loadCodeTools()).orderFor(desk, election, "cancel", {})}` : "";
     const body = { ...correctionBody(election, draft), reason: this.form.values.reason };
     if (this.ownKey.isChosen) Object.assign(body, { send: false, mail: false });
+    if (this.#secrecy === "named") Object.assign(body, { named: true });
+    if (this.#secrecy === "except") Object.assign(body, { exposed_voters: this.#exposure?.values.count });
     try {
       const headers = { "Idempotency-Key": this.#key };
       return await (
@@ -121,6 +144,7 @@ export class Correcting extends Component {
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       this.#key = crypto.randomUUID();
+      if (error.refusal === "NotSecret") this.#exposure = error;
       // If only the opening failed, the corrected draft shows what it lacks.
       const { replaced_by: replacement } = await api.get(path);
       if (error.refusal === "IdempotencyKeyReused") {

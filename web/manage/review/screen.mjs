@@ -200,6 +200,8 @@ export class Screen extends Component {
     }
     const match = openNearMatch(desk.election, this.#review);
     if (match) return { message: nearMatchQuestion(desk.election, desk.draft.contests, match, this.#answer) };
+    if (warnings?.classes.needsChoice)
+      return { message: warnings.classes.choiceCard(async () => desk.redirect("review")) };
     return warnings?.classes.isWaiting ? { message: warnings.classes.progress() } : null;
   }
 

@@ -5,15 +5,16 @@ import { notice, progress } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../parts/component.mjs";
-import { secrecyLine, secrecyNotice } from "../parts/secrecy.mjs";
+import { classExplanation, secrecyLine, secrecyNotice } from "../parts/secrecy.mjs";
 import { outvotedWarning } from "../questions/groups.mjs";
-import { namingSuggestion } from "../questions/naming.mjs";
 
 /** The opening itself waits for so few keys. */
 const FEW_KEYS = 5;
 
 export class WeightClasses extends Component {
-  #shown = { keys_wanted: 0, keys_ready: 0, classes: 0, exposed: 0, warnings: [], groups: [], unknown_groups: [] };
+  #shown = { keys_wanted: 0, keys_ready: 0, class_exposure: null, warnings: [], groups: [], unknown_groups: [] };
+  /** Most votes need none. @type {import("./secrecy-choice.mjs").SecrecyChoice | undefined} */
+  #choice;
   /** @type {unknown} */
   #doubleVotes;
   /** The decimal places of the weights, once they are loaded. @type {number | undefined} */
@@ -22,6 +23,10 @@ export class WeightClasses extends Component {
   /** @param {{id: string}} [vote] A meeting's next vote, which may exclude members or go by heads. */
   async load(vote = this.desk.election) {
     const shown = await api.get(`/api/elections/${vote.id}/registrars`);
+    if (shown.class_exposure && !this.#choice) {
+      const { SecrecyChoice } = await import("./secrecy-choice.mjs");
+      this.#choice = new SecrecyChoice(this.desk);
+    }
     this.#shown = shown;
     this.decimals = shown.decimals;
     if (this.desk.meeting || this.#doubleVotes) return;
@@ -47,29 +52,52 @@ export class WeightClasses extends Component {
       : [];
   }
 
+  /** Whether some voters stand out by their weight or group. */
+  get exposesSome() {
+    return Boolean(this.#shown.class_exposure);
+  }
+
+  /** Whether the vote cannot open as a secret one before the organiser has chosen how to go on. */
+  get needsChoice() {
+    return this.exposesSome && !this.#shown.class_exposure.is_accepted;
+  }
+
+  /** Asks in a card how to go on, if that is open. @param {() => Promise<unknown>} [onChanged] As for `choiceForm`. */
+  choiceCard(onChanged = async () => {}) {
+    if (!this.needsChoice) return nothing;
+    const form = this.choiceForm(this.desk.election, onChanged);
+    return html`<section class="card"><h2>${t("secrecy.choice.title")}</h2>${form}</section>`;
+  }
+
+  /** Offers the ways to go on. @param {() => Promise<unknown>} onChanged Reads what else follows from the choice. */
+  choiceForm(vote, onChanged) {
+    const { class_exposure: exposure, warnings, groups } = this.#shown;
+    return this.#choice.view(vote, exposure, {
+      explanation: classExplanation(warnings.filter(({ cause }) => cause === "class" || cause === "turnout")),
+      isWeighted: groups.some(({ voters, weight }) => voters !== weight),
+      isStillOpen: () => this.load(vote).then(() => this.needsChoice),
+      onChanged: () => Promise.all([this.desk.reload(), this.load(vote)]).then(onChanged),
+    });
+  }
+
+  /** The weights and groups of a meeting's list matter only if one of its secret votes needs them. */
+  #warningsFor(vote) {
+    const areClassesUnused = this.desk.meeting && vote.id === this.desk.election.id && !this.exposesSome;
+    return this.#shown.warnings.filter(({ cause }) => !(areClassesUnused && cause === "class"));
+  }
+
   /** Explains whose votes are not secret, while an election or a meeting is prepared. */
   secrecy() {
-    const { election, meeting } = this.desk;
-    if (election.named) return nothing;
-    const warning = secrecyNotice(this.#shown.warnings, { isOpened: false, inMeeting: Boolean(meeting) });
-    return html`${warning}${this.#exposesMost(false) ? namingSuggestion(this.desk, election) : nothing}`;
+    if (this.desk.election.named || this.needsChoice) return nothing;
+    return secrecyNotice(this.#warningsFor(this.desk.election), { isOpened: false });
   }
 
   /** Says it in one line, for a meeting's next vote or for all. @param {string} [remark] Another risk, which shares that line. */
   secrecyLine(vote = this.desk.election, remark = "") {
-    const { warnings } = this.#shown;
-    if (vote.named) return nothing;
+    const warnings = this.#warningsFor(vote);
+    if (vote.named || this.needsChoice) return nothing;
     if (!warnings.length) return remark ? notice({ kind: "warn", text: remark }) : nothing;
-    const isRunning = this.desk.meeting.state === "running";
-    const suggestion = this.#exposesMost(isRunning) ? namingSuggestion(this.desk, vote) : nothing;
-    return secrecyLine(warnings, { more: [remark ? html`<p>${remark}</p>` : nothing, suggestion] });
-  }
-
-  /** Whether weights or groups give most votes away. */
-  #exposesMost(present) {
-    const { exposed, groups, classes } = this.#shown;
-    const voters = present ? this.desk.meeting.presence.present : groups.reduce((sum, { voters }) => sum + voters, 0);
-    return classes > 1 && 2 * exposed > voters;
+    return secrecyLine(warnings, { more: remark ? html`<p>${remark}</p>` : nothing });
   }
 
   /** Each appears once, however many questions or groups it is about. */

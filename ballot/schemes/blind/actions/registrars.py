@@ -8,7 +8,7 @@ import msgspec
 from ....http.plumbing.parse import doc
 from ....http.services import Services
 from ....http.signin.permissions import own_election
-from ....http.views.secrecy import SecrecyWarning, planned_moves, warning_views
+from ....http.views.secrecy import ClassExposureView, SecrecyWarning, class_exposure_view, planned_moves, warning_views
 from ....projections.results.anonymity import sets_of
 from ....projections.roll import franchises
 from ....voting.anonymity import exposure
@@ -38,6 +38,7 @@ class RegistrarsView(msgspec.Struct, frozen=True):
     warnings: Annotated[list[SecrecyWarning], doc("As in `GET …/secrecy`.")]
     weight: Annotated[int | float, doc("The sum of the roll's weights, as they were listed.")]
     decimals: Annotated[int, doc("The most decimal places that a weight has.")] = 0
+    class_exposure: Annotated[ClassExposureView | None, doc("As in `GET …/secrecy`.")] = None
 
 
 async def registrars_view(services: Services, user: bytes, election: bytes) -> RegistrarsView:
@@ -48,6 +49,7 @@ async def registrars_view(services: Services, user: bytes, election: bytes) -> R
         moves = await planned_moves(services, connection, row, draft)
         voters = await franchises.on_roll(connection, election) if row.eid else merged(listed, moves)
         sets = await sets_of(connection, row, draft, moves=moves, private=services.private)
+        small_classes = await class_exposure_view(services, connection, row, draft, moves)
         if row.meeting and drops_weights(draft):
             voters = unweighted(voters)
         wanted = 0 if draft.scheme else len(voters)  # Other schemes have no registrars.
@@ -63,5 +65,14 @@ async def registrars_view(services: Services, user: bytes, election: bytes) -> R
     ]
     unknown, total = unknown_groups(questions, listed), as_number(sum(weights.values()))
     return RegistrarsView(
-        wanted, ready, *exposure(sets), groups, unknown, len(voters), warning_views(sets), total, decimals_of(listed)
+        wanted,
+        ready,
+        *exposure(sets),
+        groups,
+        unknown,
+        len(voters),
+        warning_views(sets),
+        total,
+        decimals_of(listed),
+        small_classes,
     )

@@ -4,7 +4,7 @@
 import { isNamed } from "../../../lib/scheme/name.mjs";
 import { api, causeText } from "../../../ui/api.mjs";
 import { roundChangeNotices } from "../../../ui/charts/rounds.mjs";
-import { asWritten, notice } from "../../../ui/components.mjs";
+import { asWritten, button, notice } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { annulment } from "../../../ui/corrections.mjs";
 import { t } from "../../../ui/i18n.mjs";
@@ -12,6 +12,7 @@ import { html, nothing } from "../../../ui/page.mjs";
 import { act } from "../../codes/acts.mjs";
 import { openByHand, openVote, prepareOpening } from "../../draft/opening.mjs";
 import { ballotPaper, sheetWords } from "../../paper/sheet.mjs";
+import { Dialog } from "../../parts/dialog.mjs";
 import { takesTurns } from "../../parts/trustee-keys.mjs";
 import { withdrawalButton } from "../../result/next-round.mjs";
 import { restoreWarning } from "../../review/after-restore.mjs";
@@ -32,7 +33,7 @@ import { withoutRivals } from "./without-rivals.mjs";
  */
 
 /** The card says these in its own words. */
-const SAID_OTHERWISE = ["RollEmpty", "TrusteeMissing"];
+const SAID_OTHERWISE = ["RollEmpty", "TrusteeMissing", "NotSecret"];
 
 export class WaitingVote {
   /** The vote whose warnings are loaded. No other can be opened. */
@@ -51,6 +52,7 @@ export class WaitingVote {
     this.desk = desk;
     this.steps = steps;
     this.classes = new WeightClasses(desk);
+    this.secrecyDialog = new Dialog(desk, "secrecy");
     this.exclusions = new Exclusions(desk);
     this.obstacles = new Obstacles(desk);
     this.rewording = new Rewording(steps);
@@ -91,8 +93,9 @@ export class WaitingVote {
       const { body: form, buttons } = this.rewording.card(vote, reword);
       return { tag, body: [form, links], warnings: undone, tools: [steps.showing(vote.id), amending], buttons };
     }
-    const facts = soleFacts(vote);
-    const body = [this.#annulled(vote), ballotView(vote, { hasFacts: facts === nothing }), links];
+    const exposesSome = this.#loaded === vote.id && this.classes.exposesSome;
+    const facts = soleFacts(vote, exposesSome);
+    const body = [this.#annulled(vote), ballotView(vote, { hasFacts: facts === nothing, exposesSome }), links];
     if (steps.business.runningVote)
       return { tag, body, facts, warnings: steps.runningNotice(), tools: amending, buttons: steps.onward(vote.id) };
     if (this.#loaded !== vote.id || !entries.length) return { tag, body, facts };
@@ -136,7 +139,22 @@ export class WaitingVote {
       ${vote.first_round || !hasCandidates(vote) ? nothing : this.#review?.warnings(vote, steps.controls.refresh)}
       ${this.#keys(vote)} ${this.exclusions.notices(vote)} ${this.focus.members.warnings()}
       ${proxyWarning(entries, "holder_absent")} ${capWarning(this.desk, this.focus.members.proxyList)}
+      ${present && this.classes.needsChoice ? this.#secrecyChoice(vote) : nothing}
       ${present && !isNamed(vote) ? this.classes.secrecyLine(vote, fewPhones) : nothing}`;
+  }
+
+  /** Says that the vote cannot open as a secret one. The choices need more room than the desk has. @param {Vote} vote */
+  #secrecyChoice(vote) {
+    const { secrecyDialog: dialog } = this;
+    const onChanged = async () => {
+      dialog.close();
+      await this.steps.controls.refresh();
+    };
+    const title = t("secrecy.choice.title");
+    return [
+      notice({ kind: "warn", title, text: t("refused.NotSecret") }),
+      dialog.view(title, () => this.classes.choiceForm(vote, onChanged)),
+    ];
   }
 
   /** @param {Vote} vote */
@@ -163,8 +181,9 @@ export class WaitingVote {
     };
     const hasExclusions = this.exclusions.from(vote.id).length > 0;
     const label = hasExclusions ? t("agenda.open") : t("chair.open", { count: presence.present });
+    const choose = button(t("secrecy.choice.open"), { kind: "main", onClick: this.secrecyDialog.open });
     return [
-      steps.controls.button(label, opening(openVote), "main"),
+      this.classes.needsChoice ? choose : steps.controls.button(label, opening(openVote), "main"),
       isFrozen ? nothing : steps.controls.button(t("desk.hands"), opening(openByHand)),
     ];
   }
