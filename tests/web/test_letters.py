@@ -7,7 +7,7 @@ import re
 import pytest
 
 from ballot.mail.letter import LANGUAGES
-from ballot.people.code_letters import as_mail, letters_page, merge_sheet
+from ballot.people.code_letters import WEB, as_mail, letters_page, merge_sheet
 from ballot.voting.meetings.notice import MeetingNotice, NoticeItem
 from tests.support import node
 from tests.support.pages.letters import ELECTION, ISSUER, LONGEST, OUTSIDE, batch, letter
@@ -38,6 +38,9 @@ async def test_each_letter_is_one_sheet_whose_qr_code_reads_back(tmp_path):
             assert re.search(rf"Pages: +3\n.*\({size}\)", poppler("pdfinfo", pdf), re.S)
             assert scanned(pdf) == [one.link for one in letters]
         for language in LANGUAGES:
+            exposed = batch(letter()._replace(is_exposed=True), language=language, **LONGEST)
+            await shown(page, tmp_path, exposed._replace(phone="0" * 60), "Letter")
+            assert language != "en" or "Your vote is not secret" in await page.locator("article").inner_text()
             longest = batch(*letters, language=language, time_zone="-03:30", scheme="open", **LONGEST)
             longest = longest._replace(phone="0" * 60)
             await shown(page, tmp_path, longest, "Letter")
@@ -55,11 +58,14 @@ async def test_each_letter_is_one_sheet_whose_qr_code_reads_back(tmp_path):
 
 def test_page_and_command_write_the_same_table_whose_cells_stay_text():
     letters = letter(name='=1+1;"Bo"', postal="@home\n04109 Leipzig"), letter(number="12", postal="")
+    letters = letters[0], letters[1]._replace(is_exposed=True)
+    warning = json.loads((WEB / "ui/messages/en/letter.json").read_text())["letter.exposed"]
     (in_javascript,) = node.evaluate(f"""
         globalThis.document = {{ createTreeWalker() {{}} }};
         const {{ mergeSheet }} = await import("./web/letters/merge.mjs");
         const letters = {json.dumps([one._asdict() for one in letters])};
-        console.log(JSON.stringify(mergeSheet({{ fingerprint: "{ISSUER.fingerprint.hex()}", letters }})));""")
+        const batch = {{ fingerprint: "{ISSUER.fingerprint.hex()}", letters }};
+        console.log(JSON.stringify(mergeSheet(batch, {json.dumps(warning)})));""")
     first, second = rows = list(csv.DictReader(merge_sheet(batch(*letters)).decode("utf-8-sig").splitlines()))
     assert list(csv.DictReader(in_javascript.removeprefix("\ufeff").splitlines())) == rows
     assert [first[name] for name in ("number", "name", "postal_1", "postal_2")] == [
@@ -69,6 +75,11 @@ def test_page_and_command_write_the_same_table_whose_cells_stay_text():
         "04109 Leipzig",
     ]
     assert (second["number"], second["code"], second["link"]) == ("12", letters[1].code, letters[1].link)
+    assert (first["warning"], second["warning"]) == ("", warning)
+    assert [warning in " ".join(as_mail(batch(*letters), addressee).text.split()) for addressee in letters] == [
+        False,
+        True,
+    ]
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

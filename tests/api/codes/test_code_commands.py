@@ -201,6 +201,16 @@ async def a_corrected_address_has_a_new_code(club):
     assert "both.berg@example.org" in str(await club.run("organiser", "voters", club.id))
 
 
+async def test_only_the_letter_of_a_delegate_warns_that_her_vote_is_not_secret(club):
+    await club.drafts("delegate", exposed_voters=1)
+    names = "Ada", "Bo", "Cy", "Di", "Ed", "Flo"
+    members = "".join(f"{number};{name} Abel;1\n" for number, name in enumerate(names, 2))
+    (club.folder / "members.csv").write_text(f"Member no.;Name;Weight\n1;Dora Berg;3\n{members}")
+    await club.run(*club.act("codes make", "members.csv", "--way", "code"))
+    assert [name for name, row in (await club.letters()).items() if row["warning"]] == ["Dora Berg"]
+    assert (await club.run(*club.act("open", "--yes")))["status"] == "open"
+
+
 async def test_with_the_way_mail_only_members_without_an_address_get_a_code(club):
     await club.drafts("mail")
     await club.run("organiser", "roll", club.id, "members.csv")
